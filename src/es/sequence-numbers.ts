@@ -1,4 +1,4 @@
-import type { Search } from './client.ts';
+import type { Query, Search } from './client.ts';
 
 /*
  * Elasticsearch numbers the writes to each shard. A search for a range of these sequence numbers finds the writes since
@@ -62,16 +62,24 @@ export async function findExternalDocuments(
   index: string,
   { shard, after, upTo }: { readonly shard: number; readonly after: number; readonly upTo: number },
 ): Promise<ExternalDocument[]> {
+  const size = upTo - after;
+  const written = { range: { _seq_no: { gt: after, lte: upTo } } };
+  const inShard = {
+    ...{ index, preference: `_shards:${shard}` },
+    ...{ track_total_hits: false, allow_partial_search_results: false, request_cache: false },
+  };
+  // To return a document costs a fifth of what its write did. So sums tell which ones need not be returned.
+  const summed = await search.search({
+    ...{ ...inShard, query: written, size: 0 },
+    aggs: {
+      plans: { terms: { field: 'planId', size, execution_hint: 'map' } },
+      revisions: { terms: { field: 'revision', size }, aggs: { versions: { stats: { field: '_version' } } } },
+    },
+  });
   const answer = await search.search({
-    index,
-    preference: `_shards:${shard}`,
-    query: { range: { _seq_no: { gt: after, lte: upTo } } },
-    size: upTo - after,
-    version: true,
-    _source: false,
-    docvalue_fields: ['planId', 'revision'],
-    track_total_hits: false,
-    allow_partial_search_results: false,
+    ...{ ...inShard, size, version: true, _source: false, docvalue_fields: ['planId', 'revision'] },
+    // The results of the aggregations above.
+    query: { bool: { filter: [written], must_not: [toOwn(summed.aggregations as unknown as Sums)] } },
   });
   if (answer.timed_out) throw new Error(`the search in ${index} took too long`);
   return answer.hits.hits.flatMap(({ _id, _routing = '', _version, fields }) => {
@@ -82,4 +90,23 @@ export async function findExternalDocuments(
       ? []
       : [{ id: String(_id), routing: _routing, plan: planId?.[0], version: Number(_version) }];
   });
+}
+
+/** The plans that documents name, and the versions of those with each revision. */
+interface Sums {
+  readonly plans: { readonly buckets: readonly { readonly key: string }[] };
+  readonly revisions: {
+    readonly buckets: readonly { readonly key: number; readonly versions: { min: number; max: number } }[];
+  };
+}
+
+/** Matches the documents that are routed by one of the plans, and whose revision is the version of all that have it. */
+function toOwn({ plans, revisions }: Sums): Query {
+  const revision = revisions.buckets.flatMap(({ key, versions: { min, max } }) =>
+    min === key && max === key ? [key] : [],
+  );
+  const _routing = plans.buckets.map(({ key }) => key);
+  return {
+    bool: { filter: [{ terms: { revision } }, { terms: { _routing } }, { exists: { field: 'planId' } }] },
+  };
 }
