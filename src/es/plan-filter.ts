@@ -73,8 +73,8 @@ export function planClauses(filter: PlanFilter): Query[] {
     ...joined('planserviceCostShare', selectedShares(filter)),
   ];
   return [
-    { term: { relation: 'plan' } },
-    ...ofOrg(org),
+    // One clause, so that Elasticsearch caches it.
+    { bool: { filter: [{ term: { relation: 'plan' } }, ...ofOrg(org)] } },
     ...(filter.objectId === undefined ? [] : [{ terms: { objectId: [...filter.objectId] } }]),
     ...(filter.planYear === undefined ? [] : [{ terms: { planYear: [...filter.planYear] } }]),
     ...labels.flatMap((field): Query[] => {

@@ -3,7 +3,7 @@ import { escapeStep } from '../../plan-tree.ts';
 import type { components } from '../../routes/generated/types.ts';
 import type { Fault } from '../../routes/generated/validators.js';
 import type { Caller } from '../../store/commit.ts';
-import { toRelation } from './fields.ts';
+import { allRelations, toRelation } from './fields.ts';
 
 /** Schemas of the contract. */
 export type Schemas = components['schemas'];
@@ -47,6 +47,8 @@ const shared = {
   aggregations: 'aggregations in a search',
 } as const;
 
+const withoutBenefits: Query = { terms: { relation: allRelations.filter((name) => name !== 'benefit') } };
+
 /** Maximum number of faults in a response. */
 const maxFaults = 1_000;
 
@@ -84,15 +86,17 @@ export class Compilation {
    * Restricts the outermost query. Benefits are hits only if the search names their relation, or nothing else can match:
    * clients that were written before there were benefits know no such hits.
    */
-  scopeHits(query: Query, needsBenefits: boolean): Query {
-    if (this.#hasBenefits || needsBenefits) return this.scope(query);
-    for (const at of this.#ofBenefits)
+  scopeHits(query: Query, needs: { readonly benefits: boolean; readonly children: boolean }): Query {
+    const hasBenefits = this.#hasBenefits || needs.benefits;
+    if (hasBenefits && !needs.children) return this.scope(query);
+    for (const at of hasBenefits ? [] : this.#ofBenefits)
       this.fault(
         at,
         'needs benefits, which are not among the hits: add {"term":{"relation":"benefit"}} to the query',
       );
-    const filter = this.visible === undefined ? [] : [this.visible];
-    return { bool: { must: [query], filter, must_not: [{ term: { relation: { value: 'benefit' } } }] } };
+    // Elasticsearch caches the two as one clause. A term that most documents have is slow, and never cached.
+    const filter = [...(this.visible === undefined ? [] : [this.visible]), withoutBenefits];
+    return { bool: { must: [query], filter: [{ bool: { filter } }] } };
   }
 
   /** Restricts a query to visible documents, without changing scores. */

@@ -28,6 +28,8 @@ const relationNames: ReadonlyMap<string, string> = new Map([
   ),
 ]);
 
+export const allRelations: readonly string[] = [...new Set(relationNames.values())];
+
 /** The fields that a search can return, in the order of the mapping. */
 export const sourceFields: readonly string[] = Object.keys(properties).filter((name) => name !== 'relation');
 

@@ -169,3 +169,9 @@ export function needsBenefits(clause: Schemas['SearchQuery']): boolean {
   const fields = exists === undefined ? (multi_match?.fields ?? Object.keys(named)) : [exists.field];
   return fields.length > 0 && fields.every(isOnlyOfBenefits);
 }
+
+/** Whether only objects with children can match, which benefits are not. */
+export function needsChildren({ has_child, bool }: Schemas['SearchQuery']): boolean {
+  const required = [bool?.must ?? [], bool?.filter ?? []].flat() as Schemas['SearchQuery'][];
+  return has_child !== undefined || required.some(needsChildren);
+}

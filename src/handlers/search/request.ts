@@ -1,7 +1,7 @@
 import type { DocumentSearch } from '../../es/search-documents.ts';
 import { compileAggregations } from './aggregations.ts';
 import { type Compilation, type Schemas, searchBounds } from './compilation.ts';
-import { compileQuery, needsBenefits } from './queries.ts';
+import { compileQuery, needsBenefits, needsChildren } from './queries.ts';
 import { compileHighlight, compileSort } from './result-options.ts';
 
 /** Default number of hits. */
@@ -31,7 +31,7 @@ export function compileSearch(
   const aggregations = aggs === undefined ? undefined : compileAggregations(to, aggs);
   const isPaged = paged === true || cursor !== undefined;
   return {
-    query: to.scopeHits(compiled, needsBenefits(query)),
+    query: to.scopeHits(compiled, { benefits: needsBenefits(query), children: needsChildren(query) }),
     // One more shows whether another page follows.
     size: isPaged && size > 0 ? size + 1 : size,
     sort: compileSort(sort),
