@@ -109,14 +109,20 @@ function unexpected(request: string, { status, text }: Pick<Answer, 'status' | '
 
 /** Searches all indices. Returns the number of hits, and the indices in an aggregation with this name. */
 async function search(elasticsearchUrl: string, body: unknown) {
-  const response = await fetch(`${elasticsearchUrl.replace(/\/$/, '')}/_search`, {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body: JSON.stringify(body),
-    signal: AbortSignal.timeout(requestTimeoutMs),
-  }).catch((cause) => {
-    throw new CliError(`POST _search failed: ${toReason(cause)}`, { cause });
-  });
+  const send = () =>
+    fetch(`${elasticsearchUrl.replace(/\/$/, '')}/_search`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify(body),
+      signal: AbortSignal.timeout(requestTimeoutMs),
+    }).catch((cause) => {
+      throw new CliError(`POST _search failed: ${toReason(cause)}`, { cause });
+    });
+  const deadline = performance.now() + searchableWithinMs;
+  let response = await send();
+  // After a start, Elasticsearch needs some seconds to open a large index.
+  while (response.status === 503 && performance.now() < deadline)
+    response = await Bun.sleep(pollMs).then(send);
   const text = await response.text();
   if (!response.ok) throw unexpected('POST _search', { status: response.status, text });
   // Elasticsearch's search API.
