@@ -48,15 +48,15 @@ export async function deleteFormerQueues({
  * Deletes the queues from which the history consumers of earlier versions get their work, unless such a consumer still
  * runs. Their dead letters are moved to Redis before. Other messages are not needed, because their revisions are pending
  * in Redis; rejected ones, which may have waited for a retry, become pending again. Processes of earlier versions create
- * the queues again, so call this repeatedly.
+ * the queues again, so call this repeatedly. Returns whether they were there.
  */
-export async function deleteHistoryQueues(deps: BrokerDeps): Promise<void> {
+export async function deleteHistoryQueues(deps: BrokerDeps): Promise<boolean> {
   const { store, broker } = deps;
   const { admin, names, retryDelaysMs } = broker;
   const consumed = await failpoint('relay.formerQueues', () =>
     admin.run((channel) => channel.checkQueue(names.queue('history'))),
   );
-  if (consumed === undefined || consumed.consumerCount > 0) return;
+  if (consumed === undefined || consumed.consumerCount > 0) return consumed !== undefined;
   await moveDeadLetters(deps);
   await failpoint('relay.formerQueues', () => lossesIn(store).note('history.retry'));
   for (const name of listHistoryQueues(retryDelaysMs)) {
@@ -64,6 +64,7 @@ export async function deleteHistoryQueues(deps: BrokerDeps): Promise<void> {
       admin.run((channel) => channel.deleteQueue(names.queue(name))),
     );
   }
+  return true;
 }
 
 /** Moves the dead letters of the history to Redis, however many there are. */

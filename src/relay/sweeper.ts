@@ -1,6 +1,6 @@
 import type { Broker } from '../consumers/queues/broker.ts';
 import { type StallDeps, StallReporter } from '../consumers/stall-reporter.ts';
-import { delay } from '../delay.ts';
+import { untilNext } from '../delay.ts';
 import { toReason } from '../error-reason.ts';
 import { failpoint } from '../failpoint.ts';
 import type { SweeperMeter } from '../metrics/relay.ts';
@@ -19,6 +19,8 @@ import { deleteHistoryQueues } from './former-queues.ts';
 const maxForgotten = 500;
 /** Maximum number of calls of `forgetRemoved` in one round. */
 const maxForgets = 100;
+/** RabbitMQ logs each question for a missing queue as an error. */
+const formerQueuesEveryMs = 600_000;
 
 /** Dependencies of the sweeper. */
 export interface SweeperDeps extends StallDeps {
@@ -37,16 +39,18 @@ export async function sweep(deps: SweeperDeps, signal: AbortSignal): Promise<voi
   const pause = new StallReporter(deps, 'sweeper');
   const take = (ms: number) => failpoint('sweep.lease', () => takeLease(store, 'sweeper', name, ms));
   const sweepLease = { take, leaseMs: deps.leaseMs };
+  let formerQueuesDueMs = 0;
   const round = async () => {
     sweeping.setSweeping(true);
     await forgetOld(deps, signal);
     await failpoint('sweep.forgetPauses', () => forgetPauses(store));
     const depths = await failpoint('sweep.depths', () => broker.reconciler.readDepths());
     await failpoint('sweep.gauges', () => writeGauges(store, depths));
-    await deleteHistoryQueues(deps);
+    if (performance.now() >= formerQueuesDueMs && !(await deleteHistoryQueues(deps)))
+      formerQueuesDueMs = performance.now() + formerQueuesEveryMs;
   };
   while (!signal.aborted) {
-    await delay(deps.sweepEveryMs, signal);
+    await untilNext(deps.sweepEveryMs, signal);
     try {
       if (!(await keepLease(sweepLease, signal, round))) sweeping.setSweeping(false);
       pause.end();
