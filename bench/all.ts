@@ -3,6 +3,7 @@ import { dayBench } from './day.ts';
 import { failoverBench } from './failover.ts';
 import { federalBench } from './federal.ts';
 import { functionsBench } from './functions.ts';
+import { importBenches } from './imports.ts';
 import { requestBenches } from './requests.ts';
 import { searchBench } from './search.ts';
 
@@ -14,6 +15,7 @@ export const benches: readonly Bench[] = [
   searchBench,
   dayBench,
   federalBench,
+  ...importBenches,
 ];
 
 /** Names of earlier versions, and the benchmarks that measure the same today. */

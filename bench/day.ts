@@ -1,12 +1,12 @@
-import { Redis } from 'ioredis';
+import type { Redis } from 'ioredis';
 import { call } from '../local/journal/api.ts';
 import { table } from '../local/print.ts';
 import type { Bench, Place } from './bench.ts';
 import { cpuUsOfTrees, machineCpuUs } from './harness/cpu.ts';
 import { type Load, startLoad } from './harness/processes.ts';
 import { quantile } from './harness/statistics.ts';
-import { createPlan, createRequest, searchableAfterMs, untilProjected } from './plans.ts';
-import { measureRunning } from './running.ts';
+import { createPlan, createRequest, openRedis, searchableAfterMs, untilProjected } from './plans.ts';
+import { listOwn, measureRunning } from './running.ts';
 
 /** Writes and searches a second. */
 interface Rates {
@@ -20,7 +20,8 @@ const steadyLoads: readonly Rates[] = [
   { writes: 5, searches: 5 },
   { writes: 20, searches: 5 },
 ];
-const steadyMs = 20_000;
+/** Includes one run of anti-entropy. */
+const steadyMs = 60_000;
 /** After this time without a search, consumers know that nobody looks. */
 const quietMs = 11_000;
 /** After the lighter loads, plans are created at the same rate, and searched for until they are found. */
@@ -30,6 +31,8 @@ const maxFindingWrites = 5;
 const cooldownMs = 70_000;
 const burst = { requests: 3_000, connections: 16, polls: false };
 const warmUps = 2;
+const silentMs = 30_000;
+const total = '= all of these';
 
 /** Finds plans by a property of their children. */
 const search = { query: { has_child: { type: 'planCostShare', query: { range: { copay: { gte: 1 } } } } } };
@@ -43,17 +46,23 @@ export const dayBench: Bench = {
   about:
     'CPU of every process, and the time until a write is searchable: idle, at a few writes a second, in bursts',
   async run(place) {
-    const redis = new Redis(place.redisUrl);
-    place.started.defer(async () => redis.disconnect());
+    const redis = openRedis(place);
     const load = startLoad(place);
     for (let i = 0; i < warmUps; i++) await runBurst(place, redis, load);
     await Bun.sleep(cooldownMs);
     const steady: Column[] = [];
     for (const rates of steadyLoads) steady.push(await runSteady(place, redis, rates));
+    const alone = await measureEngines(place, redis);
+    await Bun.sleep(quietMs);
+    const running = await measureRunning(place);
     const bursts: Column[] = [];
     for (let i = 0; i < place.turns; i++) bursts.push(await runBurst(place, redis, load));
     return [
-      await measureRunning(place),
+      table([
+        ['idle, engines alone, CPU in ms a second', alone.toFixed(0)],
+        ['idle, caused by Planbase', ((steady[0]?.[total] ?? 0) - alone).toFixed(0)],
+      ]),
+      running,
       '\nSteady loads; CPU in ms a second',
       toTable(steady),
       `\nBursts of ${burst.requests} creates over ${burst.connections} connections; CPU in µs for each create`,
@@ -61,6 +70,22 @@ export const dayBench: Bench = {
     ].join('\n');
   },
 };
+
+/** Returns the CPU in ms a second while Planbase's processes are stopped: engines have periodic tasks, too. */
+async function measureEngines(place: Place, redis: Redis): Promise<number> {
+  const own = listOwn(place);
+  for (const { pid } of own) process.kill(pid, 'SIGSTOP');
+  try {
+    // RabbitMQ closes their connections.
+    await Bun.sleep(silentMs);
+    const readUse = await startMeter(place, redis);
+    await Bun.sleep(steadyMs);
+    const { cpuUs, tookMs } = await readUse();
+    return toRows(place, cpuUs, tookMs)[total] ?? 0;
+  } finally {
+    for (const { pid } of own) process.kill(pid, 'SIGCONT');
+  }
+}
 
 async function runSteady(place: Place, redis: Redis, { writes, searches }: Rates): Promise<Column> {
   const api = { url: place.apiUrl, token: place.token };
@@ -151,7 +176,7 @@ async function startMeter({ processes }: Place, redis: Redis) {
 }
 
 function toRows({ processes }: Place, cpuUs: readonly number[], divisor: number): Column {
-  const names = [...processes.map(({ name }) => name), '= all of these', 'rest of the machine'];
+  const names = [...processes.map(({ name }) => name), total, 'rest of the machine'];
   return Object.fromEntries(names.map((name, i) => [name, (cpuUs[i] ?? 0) / divisor]));
 }
 

@@ -1,14 +1,12 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Redis } from 'ioredis';
 import { call, read } from '../local/journal/api.ts';
 import { table } from '../local/print.ts';
 import { residentMiB } from '../test/support/memory.ts';
 import type { Bench, Place } from './bench.ts';
 import { federal, writeFederalFiles } from './federal-files.ts';
 import { quantile } from './harness/statistics.ts';
-import { searchableAfterMs, untilProjected } from './plans.ts';
+import { type Fact, makeFolder, measureImport, toTable } from './imports.ts';
+import { openRedis, searchableAfterMs } from './plans.ts';
 
 const repetitions = 40;
 
@@ -51,30 +49,14 @@ export const federalBench: Bench = {
   name: 'plans',
   about: `import of ${federal.plans} plans with ${federal.benefits} benefits each, as CMS publishes them, and searches`,
   async run(place) {
-    const folder = await mkdtemp(join(tmpdir(), 'planbase-bench-'));
-    place.started.defer(() => rm(folder, { recursive: true }));
-    const files = await writeFederalFiles(folder);
-    const redis = new Redis(place.redisUrl);
-    place.started.defer(async () => redis.disconnect());
-
-    const beganMs = performance.now();
-    const importer = importFiles(place, files);
-    place.started.defer(async () => importer.kill());
-    const exitCode = await importer.exited;
-    if (exitCode !== 0) throw new Error(`the import ended with ${exitCode}`);
-    const importedMs = performance.now();
-    await untilProjected(redis);
-    const searchableMs = performance.now();
+    const redis = openRedis(place);
+    const imported = await measureImport(place, redis, await writeFederalFiles(await makeFolder(place)));
     const used = /^used_memory:(\d+)/m.exec(await redis.info('memory'))?.[1];
-    const facts: [name: string, value: number, unit: string][] = [
-      ['imported', (importedMs - beganMs) / 1_000, 's'],
-      ['searchable and in the history', (searchableMs - beganMs) / 1_000, 's'],
-      ['importer, most memory', (importer.resourceUsage()?.maxRSS ?? 0) / 1_048_576, 'MiB'],
+    const facts: Fact[] = [
+      ...imported,
       ['data in Redis', Number(used) / 1_048_576, 'MiB'],
       ['search index, without copies', (await indexBytes(place)) / 1_048_576, 'MiB'],
-      ...place.processes.map(
-        ({ name, pid }) => [`${name}, memory`, residentMiB(pid), 'MiB'] satisfies [string, number, string],
-      ),
+      ...place.processes.map(({ name, pid }): Fact => [`${name}, memory`, residentMiB(pid), 'MiB']),
     ];
     const rows: string[][] = [];
     for (const [name, body] of searches) rows.push([name, ...(await timeSearch(place, body))]);
@@ -88,19 +70,11 @@ export const federalBench: Bench = {
     facts.push(['rebuild, with searches and writes', rebuildS, 's']);
     facts.push(['price changed → searchable, p50', quantile(changes, 0.5), 'ms']);
     facts.push(['the same during the rebuild, p50', quantile(changesDuring, 0.5), 'ms']);
-    return [
-      table(facts.map(([name, value, unit]) => [name, value.toFixed(0).padStart(7), unit])),
-      table([['search, ms', 'p50', 'p99', 'direct p50', 'direct p99'], ...rows]),
-    ].join('\n\n');
+    return [toTable(facts), table([['search, ms', 'p50', 'p99', 'direct p50', 'direct p99'], ...rows])].join(
+      '\n\n',
+    );
   },
 };
-
-function importFiles({ apiUrl, token }: Place, files: readonly string[]) {
-  const main = join(import.meta.dir, '..', 'local', 'main.ts');
-  const options = ['--url', apiUrl, '--token', token, '--org', 'example.com'];
-  const stdio = ['ignore', 'inherit', 'inherit'] as const;
-  return Bun.spawn([process.execPath, main, 'import', ...files, ...options], { stdio: [...stdio] });
-}
 
 /** Runs a command of Planbase. */
 function run({ env, started }: Place, command: string) {

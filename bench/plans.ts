@@ -1,8 +1,9 @@
-import type { Redis } from 'ioredis';
+import { Redis } from 'ioredis';
 import { type Api, call, read } from '../local/journal/api.ts';
 import { toPath } from '../local/journal/write.ts';
 import { Names } from '../src/names.ts';
 import { planNumber, unique } from '../test/support/plans.ts';
+import type { Place } from './bench.ts';
 import type { RequestKind } from './harness/load.ts';
 
 /** A POST of the example plan, each time with unused ids. */
@@ -36,13 +37,19 @@ export async function searchableAfterMs(
 
 const names = new Names();
 
-/** Waits until searches and the history have every write. Polls with cheap commands. */
-export async function untilProjected(redis: Redis): Promise<void> {
+export function openRedis({ redisUrl, started }: Place): Redis {
+  const redis = new Redis(redisUrl);
+  started.defer(async () => redis.disconnect());
+  return redis;
+}
+
+/** Waits until searches and the history, or those with these keys, have every write. Polls with cheap commands. */
+export async function untilProjected(redis: Redis, keys = ['pending', 'pending:history']): Promise<void> {
   // Consumers hurry while somebody looks.
   const look = () => void redis.publish(names.key('looks'), '');
   look();
   const looking = setInterval(look, 1_000);
-  for (const key of ['pending', 'pending:history']) {
+  for (const key of keys) {
     while ((await redis.zcard(names.key(key))) > 0) await Bun.sleep(10);
   }
   clearInterval(looking);

@@ -1,12 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { table } from '../local/print.ts';
 import type { Place } from './bench.ts';
 import { compare } from './harness/compare.ts';
-import { cpuUsOfTrees } from './harness/cpu.ts';
 import { startServer } from './harness/processes.ts';
 import { createPlan, createRequest } from './plans.ts';
-
-const idleMs = 20_000;
 
 /** A search with two joins. */
 const search = {
@@ -20,23 +16,10 @@ const search = {
   },
 };
 
-/** Measures what the running system costs without writes: idle, for cached reads, and for searches. */
+/** Measures what the running system costs without writes: memory, cached reads and searches. */
 export async function measureRunning(place: Place): Promise<string> {
   const { apiUrl, elasticsearchUrl, processes, token } = place;
-  const own = processes.filter(({ name }) => !/^(?:redis|rabbitmq|es\d)/.test(name));
-  const idle = await measureIdle(place);
-  // Engines have periodic tasks, too.
-  for (const { pid } of own) process.kill(pid, 'SIGSTOP');
-  const engines = await measureIdle(place).finally(() => {
-    for (const { pid } of own) process.kill(pid, 'SIGCONT');
-  });
-  const mib = own.reduce((sum, { pid }) => sum + residentMib(pid), 0);
-  const rows = [
-    ['idle, caused by Planbase, CPU in ms a second', (idle - engines).toFixed(0)],
-    ['idle, engines alone', engines.toFixed(0)],
-    ["memory of Planbase's processes, MiB", mib.toFixed(0)],
-  ];
-
+  const mib = listOwn(place).reduce((sum, { pid }) => sum + residentMib(pid), 0);
   const bare = await startServer(place, 'bare', ['bench/servers/bare.ts'], '/');
   const pidsOf = (part: string) => processes.flatMap(({ name, pid }) => (name.startsWith(part) ? [pid] : []));
   const path = await createPlan(apiUrl, token);
@@ -55,16 +38,12 @@ export async function measureRunning(place: Place): Promise<string> {
       baseline: { url: elasticsearchUrl, pids: pidsOf('es'), request: searched },
     },
   ]);
-  return `${table(rows)}\n${requests}`;
+  return `memory of Planbase's processes: ${mib.toFixed(0)} MiB\n${requests}`;
 }
 
-/** Returns the CPU of all processes, in ms a second. */
-async function measureIdle({ processes }: Place): Promise<number> {
-  const read = () => cpuUsOfTrees(processes.map(({ pid }) => pid)).reduce((sum, us) => sum + us, 0);
-  const before = read();
-  await Bun.sleep(idleMs);
-  return (read() - before) / idleMs;
-}
+/** Returns Planbase's processes, without the engines. */
+export const listOwn = ({ processes }: Place) =>
+  processes.filter(({ name }) => !/^(?:redis|rabbitmq|es\d)/.test(name));
 
 /** Memory that processes share counts for each by its part. */
 function residentMib(pid: number): number {
