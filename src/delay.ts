@@ -17,3 +17,11 @@ export function untilNext(ms: number, signal: AbortSignal): Promise<void> {
   // A timer may fire a moment early.
   return delay(Math.ceil(ms - (performance.now() % ms)) + 1, signal);
 }
+
+/**
+ * Returns the interval of a process' routine checks, such as whether the indices exist. They cost Elasticsearch some
+ * milliseconds, so they do not follow a sweeper that is very fast.
+ */
+export function checkEveryMs({ sweepEveryMs }: { readonly sweepEveryMs: number }): number {
+  return Math.max(sweepEveryMs, 2_000);
+}

@@ -2,7 +2,7 @@ import type { Channel, GetMessage } from 'amqplib';
 import type { Broker } from '../consumers/queues/broker.ts';
 import { deadQueue } from '../consumers/queues/topology.ts';
 import { type StallDeps, StallReporter } from '../consumers/stall-reporter.ts';
-import { delay } from '../delay.ts';
+import { delay, untilNext } from '../delay.ts';
 import { toReason } from '../error-reason.ts';
 import { failpoint } from '../failpoint.ts';
 import { redisNowMs } from '../store/connection.ts';
@@ -48,7 +48,7 @@ export async function drain(deps: DrainDeps, signal: AbortSignal): Promise<void>
     } catch (error) {
       pause.begin(toReason(error));
     }
-    if (isEmpty) await delay(deadLetterEveryMs, signal);
+    if (isEmpty) await untilNext(deadLetterEveryMs, signal);
   }
   await pause.end();
 }

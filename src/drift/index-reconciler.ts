@@ -1,4 +1,5 @@
 import type { Config } from '../config.ts';
+import { checkEveryMs } from '../delay.ts';
 import { dropGeneration, moveAlias } from '../es/alias.ts';
 import type { Search } from '../es/client.ts';
 import { addCopies, defaultCopies, isLost } from '../es/copies.ts';
@@ -25,18 +26,17 @@ import { reconcileHistory } from './reconcile-history.ts';
  * Only the search consumer that holds the lease reconciles. Each step follows from the state of Redis and Elasticsearch
  * alone, and Redis rejects steps that are based on stale state. So after a SIGKILL, any other process can continue.
  */
-const everyMs = 2_000;
 /** Maximum age of the state on which a step is based, in case the process was frozen. Longer than a request takes. */
 const maxAgeMs = 30_000;
 const maxFillingMs = 3_600_000;
 /** Maximum number of consecutive steps in one round. */
 const maxSteps = 8;
 
-type ReconcilerDeps = IndexDeps & Pick<Config, 'indexShards'>;
+type ReconcilerDeps = IndexDeps & Pick<Config, 'indexShards' | 'sweepEveryMs'>;
 
 /** Runs until the signal is aborted. */
 export function runIndexReconciler(deps: ReconcilerDeps & Holder, signal: AbortSignal): Promise<void> {
-  return runUnderLease(deps, { lease: 'indices', everyMs }, signal, async () => {
+  return runUnderLease(deps, { lease: 'indices', everyMs: checkEveryMs(deps) }, signal, async () => {
     if (await reconcileOnce(deps)) await reconcileIndices(deps);
   });
 }

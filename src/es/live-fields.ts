@@ -10,7 +10,8 @@ import { properties } from './generation.ts';
  * of its documents, so searches for it find nothing. But a field of another type would give wrong results or errors.
  * So searches that use such a field are answered 503 until the process or the index has been replaced.
  */
-const everyMs = 2_000;
+/** Interval of checks while it is not known which index searches read. */
+const unknownEveryMs = 2_000;
 
 interface Field {
   readonly type?: string;
@@ -30,10 +31,11 @@ export async function watchLiveFields(
   search: Search,
   readGenerations: () => Promise<{ readonly live: string; readonly next: string | undefined } | undefined>,
   logger: Logger,
+  everyMs: number,
   signal: AbortSignal,
 ): Promise<void> {
   let known: string | undefined;
-  for (; !signal.aborted; await untilNext(everyMs, signal)) {
+  for (; !signal.aborted; await untilNext(known === undefined ? unknownEveryMs : everyMs, signal)) {
     try {
       const now = await readGenerations();
       const live = now?.next === undefined ? now?.live : undefined;

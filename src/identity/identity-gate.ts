@@ -3,9 +3,6 @@ import type { Logger } from '../log.ts';
 import { WorkGate } from '../work-gate.ts';
 import { ForeignStoreError, type StoreIdentity } from './store-identity.ts';
 
-/** If Redis loses its data, nothing becomes searchable until the next check. */
-const intervalMs = 2_000;
-
 /*
  * Stops the work of a process while Redis and Elasticsearch belong to different stores.
  *
@@ -55,11 +52,11 @@ export class IdentityGate {
     }
   }
 
-  /** Checks periodically until the signal is aborted. */
-  async run(signal: AbortSignal): Promise<void> {
+  /** Checks until the signal is aborted. If Redis loses its data, nothing becomes searchable until the next check. */
+  async run(everyMs: number, signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       await this.checkIfReachable().catch(() => {});
-      await untilNext(intervalMs, signal);
+      await untilNext(everyMs, signal);
     }
   }
 

@@ -1,5 +1,5 @@
 import type { Config } from '../config.ts';
-import { untilNext } from '../delay.ts';
+import { checkEveryMs, untilNext } from '../delay.ts';
 import { toReason } from '../error-reason.ts';
 import { mappingHash } from '../es/generation.ts';
 import { IndexNotFoundError } from '../es/index-not-found.ts';
@@ -26,12 +26,11 @@ import { isOwn, type RunStepsDeps, runSteps } from './rebuild-steps.ts';
  * to another version: this process must not write to it. With `OUTDATED_INDEX=rebuild`, it requests a rebuild, once for
  * each such generation.
  */
-/** Interval of the steps of a rebuild, and of the checks whether there is one. */
+/** Interval of the steps of a rebuild, and of checks while this process may not write. */
 const stepEveryMs = 1_000;
-const checkEveryMs = 2_000;
 
 /** Dependencies of the controller. */
-interface ControllerDeps extends RunStepsDeps, Pick<Config, 'outdatedIndex'> {
+interface ControllerDeps extends RunStepsDeps, Pick<Config, 'outdatedIndex' | 'sweepEveryMs'> {
   readonly mappings: Mappings;
   /** Names this process for the lease. */
   readonly name: string;
@@ -47,7 +46,7 @@ export async function runRebuildController(deps: ControllerDeps, signal: AbortSi
   let reported: string | undefined;
   let isRunning = false;
   while (!signal.aborted) {
-    await untilNext(isRunning ? stepEveryMs : checkEveryMs, signal);
+    await untilNext(isRunning || !versionGate.isOpen ? stepEveryMs : checkEveryMs(deps), signal);
     try {
       const mismatch = await findMismatch(deps);
       // A missing index needs no rebuild: the index reconciler is about to create it.

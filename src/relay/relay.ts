@@ -2,7 +2,7 @@ import { logEntry } from '../consumers/entries.ts';
 import type { Announcement } from '../consumers/generated/messages.ts';
 import { announce, type Broker } from '../consumers/queues/broker.ts';
 import { type StallDeps, StallReporter } from '../consumers/stall-reporter.ts';
-import { delay } from '../delay.ts';
+import { checkEveryMs, delay } from '../delay.ts';
 import { toReason } from '../error-reason.ts';
 import { failpoint } from '../failpoint.ts';
 import type { RelayMeter } from '../metrics/relay.ts';
@@ -39,7 +39,6 @@ import { type Batch, groupBatches } from './batches.ts';
 const maxChanges = 512;
 const gatherMs = 40;
 const blockMs = 1_000;
-const maintenanceEveryMs = 2_000;
 const retireAfterMs = 3_600_000;
 const maxBackoffMs = 2_000;
 
@@ -50,6 +49,7 @@ export interface RelayDeps extends StallDeps {
   readonly broker: Broker;
   /** Names this process in the consumer group. */
   readonly name: string;
+  readonly sweepEveryMs: number;
   readonly streamKeepMs: number;
   readonly streamBytes: number;
   /** Changes that another relay has held for longer are taken over. */
@@ -82,7 +82,7 @@ export async function relay(deps: RelayDeps, signal: AbortSignal): Promise<void>
           );
           relaying.recordTakeover(inFlight.length);
         }
-        maintenanceDueMs = performance.now() + maintenanceEveryMs;
+        maintenanceDueMs = performance.now() + checkEveryMs(deps);
       }
       if (inFlight.length === 0)
         inFlight = await failpoint('relay.read', () => readNew(store, blocking, name, maxChanges, blockMs));

@@ -1,7 +1,7 @@
 import type { IssuerKeys } from '../auth/issuer-keys.ts';
 import { createSignIn } from '../auth/sign-in.ts';
 import { type Config, sharedSettings } from '../config.ts';
-import { delay } from '../delay.ts';
+import { checkEveryMs, delay } from '../delay.ts';
 import { openSearch } from '../es/client.ts';
 import { watchLiveFields } from '../es/live-fields.ts';
 import { createCounts } from '../handlers/counts.ts';
@@ -87,8 +87,8 @@ export async function runApi(
   });
   const following = Promise.all([
     untilUpgraded(store, drained.signal).then(() => tail.follow(drained.signal)),
-    gate.run(drained.signal),
-    watchLiveFields(search, () => readGenerations(store), logger, drained.signal),
+    gate.run(checkEveryMs(config), drained.signal),
+    watchLiveFields(search, () => readGenerations(store), logger, checkEveryMs(config), drained.signal),
   ]);
   const requestLimits = createRequestLimits(config);
   const limits = toLimits(config);

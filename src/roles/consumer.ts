@@ -4,6 +4,7 @@ import { Broker } from '../consumers/queues/broker.ts';
 import { type Lane, lanes } from '../consumers/queues/topology.ts';
 import type { RunConsumerDeps } from '../consumers/run-consumer.ts';
 import { StallReporter } from '../consumers/stall-reporter.ts';
+import { checkEveryMs } from '../delay.ts';
 import { openSearch, type Search } from '../es/client.ts';
 import { serveHealth } from '../health.ts';
 import { IdentityGate } from '../identity/identity-gate.ts';
@@ -106,7 +107,7 @@ export async function runConsumerRole(
     if (id !== undefined) await consumer.prepare(id);
     return true;
   });
-  const checking = prepared && gate.run(signal);
+  const checking = prepared && gate.run(checkEveryMs(config), signal);
   const backgroundTasks = prepared && gate.runWhileOpen(signal, (own) => consumer.backgroundTasks(own));
   const { consume } = consumer;
   const broker =

@@ -2,6 +2,7 @@ import { type Config, sharedSettings } from '../config.ts';
 import { Broker } from '../consumers/queues/broker.ts';
 import { StallReporter } from '../consumers/stall-reporter.ts';
 import { drain } from '../dead-letters/drain.ts';
+import { checkEveryMs } from '../delay.ts';
 import { openSearch } from '../es/client.ts';
 import { serveHealth } from '../health.ts';
 import { IdentityGate } from '../identity/identity-gate.ts';
@@ -77,7 +78,7 @@ export async function runRelay(
       ...config,
       ...{ store, blocking, broker, name, logger, pauses, relaying, sweeping },
     };
-    const checking = gate.run(signal);
+    const checking = gate.run(checkEveryMs(config), signal);
     await gate.runWhileOpen(signal, (own) =>
       Promise.all([relay(deps, own), sweep(deps, own), drain(deps, own)]),
     );

@@ -20,7 +20,7 @@ test('nobody is told to rebuild an index that is about to be created', async () 
   const running = runRebuildController(
     {
       ...{ store, search, versionGate, name: 'test', leaseMs: 1_000, indexShards: 1 },
-      ...{ mappings: new Mappings(search), outdatedIndex: 'wait' },
+      ...{ mappings: new Mappings(search), outdatedIndex: 'wait', sweepEveryMs: 100 },
       logger: pino({}, { write: (line: string) => void lines.push(line) }),
     },
     stopping.signal,
