@@ -1,7 +1,6 @@
 import { errors } from '@elastic/elasticsearch';
 import type { BulkItems, BulkMeter } from '../metrics/bulk.ts';
 import type { Search } from './client.ts';
-import { noteSent } from './garbage.ts';
 import { IndexNotFoundError, missingIndex } from './index-not-found.ts';
 
 /**
@@ -121,7 +120,6 @@ export async function sendBulk(
     return targets.map(() => unfinished(failure));
   } finally {
     bulks?.sent(items, bulkBody.length, (performance.now() - sentMs) / 1_000);
-    noteSent(bulkBody.length);
   }
 }
 
