@@ -40,11 +40,6 @@ export interface DeliveryGroup {
   readonly mayRepeat: boolean;
 }
 
-/** Acknowledges the deliveries. The broker does not confirm this. */
-export async function acknowledge(deliveries: readonly Delivery[]): Promise<void> {
-  for (const { ack } of deliveries) ack();
-}
-
 /** With more groups, a consumer has a backlog, and does not wait for others. */
 const maxCollected = 50;
 

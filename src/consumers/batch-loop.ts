@@ -1,11 +1,12 @@
 import { delay } from '../delay.ts';
 import { IndexNotFoundError } from '../es/index-not-found.ts';
+import { failpoint } from '../failpoint.ts';
 import type { ProjectionMeter } from '../metrics/projection.ts';
 import { backoffMs, retry } from '../retry.ts';
 import type { Looks } from '../store/indexing/looks.ts';
 import type { WrittenPlan } from '../store/indexing/projection.ts';
 import { BatchBudget } from './batch-budget.ts';
-import { type BatchBuffer, type Delivery, type DeliveryGroup, isAwaited } from './batch-buffer.ts';
+import { type BatchBuffer, type DeliveryGroup, isAwaited } from './batch-buffer.ts';
 import { Retries } from './batch-retries.ts';
 import type { Lane } from './queues/topology.ts';
 import { RefreshSchedule } from './refresh-schedule.ts';
@@ -54,7 +55,6 @@ export interface BatchSteps {
   write(groups: readonly DeliveryGroup[], maxBytes: number, isRefreshing: boolean): Promise<Written>;
   /** Marks written entries, after a refresh. Throws `IndexNotFoundError` if they must be written again. */
   mark(written: readonly WrittenPlan[]): Promise<void>;
-  acknowledge(deliveries: readonly Delivery[]): Promise<void>;
 }
 
 /** Dependencies of the loops of a consumer. */
@@ -264,7 +264,9 @@ export class BatchLoop {
       this.#schedule.end(performance.now());
       projecting.recordRefresh((performance.now() - startedMs) / 1_000);
       projecting.recordVisible(deliveries.map(({ revision }) => revision));
-      await this.#steps.acknowledge(deliveries);
+      await failpoint('consumer.acknowledge', async () => {
+        for (const { ack } of deliveries) ack();
+      });
     } else {
       // Write them again as repeats, because some of the writes may have succeeded.
       this.#buffer.putBack(groups.map((group) => ({ ...group, mayRepeat: true })));

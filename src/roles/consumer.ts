@@ -2,7 +2,6 @@ import { type Config, sharedSettings } from '../config.ts';
 import { BatchBuffer } from '../consumers/batch-buffer.ts';
 import { Broker } from '../consumers/queues/broker.ts';
 import { type Lane, lanes } from '../consumers/queues/topology.ts';
-import type { RunConsumerDeps } from '../consumers/run-consumer.ts';
 import { StallReporter } from '../consumers/stall-reporter.ts';
 import { checkEveryMs } from '../delay.ts';
 import { openSearch, type Search } from '../es/client.ts';
@@ -59,7 +58,7 @@ export interface Consumer {
   backgroundTasks(signal: AbortSignal): Promise<void>;
   /** Consumes messages until `signal` is aborted. Absent if it needs no broker. */
   readonly consume?: (
-    deps: Pick<RunConsumerDeps, 'broker' | 'lanePauses'>,
+    deps: { readonly broker: Broker; readonly lanePauses: Readonly<Record<Lane, StallReporter>> },
     signal: AbortSignal,
   ) => Promise<void>;
 }

@@ -1,16 +1,21 @@
 import { refresh } from '../../es/refresh.ts';
 import { failpoint } from '../../failpoint.ts';
 import type { SearchMeter } from '../../metrics/search.ts';
+import { ShutdownError } from '../../retry.ts';
 import { mark, targetGenerations, type WrittenPlan } from '../../store/indexing/projection.ts';
 import { recordSpans } from '../../tracing/spans.ts';
-import { acknowledge, type DeliveryGroup } from '../batch-buffer.ts';
-import type { BatchLoopDeps, BatchSteps } from '../batch-loop.ts';
+import type { DeliveryGroup } from '../batch-buffer.ts';
+import { BatchLoop, type BatchLoopDeps, type BatchSteps } from '../batch-loop.ts';
 import { logEntry } from '../entries.ts';
-import { type RunConsumerDeps, runConsumer, runLoop } from '../run-consumer.ts';
+import { type SubscribeDeps, subscribe } from '../queues/subscribe.ts';
+import { type Lane, lanes } from '../queues/topology.ts';
 import { type StallDeps, StallReporter } from '../stall-reporter.ts';
 import type { Claims } from './claims.ts';
 import type { BatchDeps } from './prepare-batch.ts';
 import { type Written, writeBatch } from './write-batch.ts';
+
+/** Maximum time at shutdown for forwarding rejected changes. */
+const forwardMs = 1_000;
 
 /** Dependencies of every loop that writes plans. */
 interface WriteDeps extends BatchDeps {
@@ -18,12 +23,12 @@ interface WriteDeps extends BatchDeps {
   readonly claims: Claims;
 }
 
-/**
- * Writes the current state of every announced plan to the search index. Runs until the signal is aborted, then finishes
- * the messages in flight and returns.
- */
-export function consume(deps: WriteDeps & RunConsumerDeps, signal: AbortSignal): Promise<void> {
-  return runConsumer(deps, toSteps(deps), signal);
+/** Writes the current state of every announced plan to the search index, in all lanes, until the signal is aborted. */
+export async function consume(
+  deps: WriteDeps & BatchLoopDeps & SubscribeDeps,
+  signal: AbortSignal,
+): Promise<void> {
+  await Promise.all(lanes.map((lane) => runLoop(deps, lane, signal, subscribe(deps, lane, signal))));
 }
 
 /**
@@ -38,18 +43,42 @@ export async function consumeClaims(
   const pause = new StallReporter(deps, 'backfill');
   const buffers = { ...deps.buffers, bulk: claims };
   const lanePauses = { quick: pause, bulk: pause };
-  await runLoop({ ...deps, buffers, lanePauses }, toSteps(deps), 'bulk', signal);
+  await runLoop({ ...deps, buffers, lanePauses }, 'bulk', signal);
   // Otherwise, the claims expire.
   await claims.giveBack().catch(() => {});
 }
 
-const toSteps = (deps: WriteDeps): BatchSteps => ({
-  write: (groups, maxBytes, isRefreshing) => write(deps, groups, maxBytes, isRefreshing),
-  async mark(written) {
-    if (await refreshAndMark(deps, written)) deps.claims.expectRepair();
-  },
-  acknowledge: (deliveries) => failpoint('consumer.acknowledge', () => acknowledge(deliveries)),
-});
+/**
+ * Runs the loop of one lane until the signal is aborted; then finishes the batch in flight, and requeues waiting messages.
+ * If an engine fails at that time, those in flight are requeued, too.
+ *
+ * @param feeding ends when the lane gets no more changes
+ */
+async function runLoop(
+  deps: WriteDeps & BatchLoopDeps,
+  lane: Lane,
+  signal: AbortSignal,
+  feeding?: Promise<void>,
+) {
+  const steps: BatchSteps = {
+    write: (groups, maxBytes, isRefreshing) => write(deps, groups, maxBytes, isRefreshing),
+    mark: (written) => refreshAndMark(deps, written),
+  };
+  const loop = new BatchLoop(deps, steps, lane, signal);
+  try {
+    await loop.run();
+  } catch (error) {
+    if (!(error instanceof ShutdownError)) throw error;
+    deps.logger.info({ lane, reason: error.message }, 'requeued unacknowledged messages');
+  } finally {
+    // The lane retries nothing any more, so its pause is over.
+    await deps.lanePauses[lane].end();
+  }
+  loop.requeue();
+  await Promise.race([Promise.all([feeding, loop.untilForwarded()]), Bun.sleep(forwardMs)]);
+  // Messages may have arrived until the broker processed the cancellation.
+  loop.requeue();
+}
 
 async function write(
   deps: WriteDeps,
@@ -82,12 +111,12 @@ async function write(
 
 /**
  * Steps 4 and 5 of the search projection: refreshes the generations of all plans that are not visible yet, and marks
- * the plans. Returns whether a mark requested a repair. Throws `IndexNotFoundError`.
+ * the plans. Throws `IndexNotFoundError`.
  */
 async function refreshAndMark(
-  { store, search, searching }: WriteDeps,
+  { store, search, searching, claims }: WriteDeps,
   written: readonly WrittenPlan[],
-): Promise<boolean> {
+): Promise<void> {
   const hidden = written.filter(({ isVisible }) => !isVisible);
   const startedMs = performance.now();
   for (const index of new Set(hidden.flatMap(targetGenerations))) {
@@ -99,5 +128,5 @@ async function refreshAndMark(
   recordSpans('search.mark', written, refreshedMs);
   searching.recordMarks(results);
   searching.recordBackfilled(written.filter(({ claim }) => claim !== undefined).length);
-  return results.includes('repair');
+  if (results.includes('repair')) claims.expectRepair();
 }
