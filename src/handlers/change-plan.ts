@@ -1,5 +1,5 @@
 import { Failure } from '../failure.ts';
-import { ownerOf } from '../limits/owner.ts';
+import { ownerOf } from '../limits/shared-limit.ts';
 import { Json, problem } from '../routes/answer.ts';
 import type { Handlers } from '../routes/generated/handlers.ts';
 import type { components } from '../routes/generated/types.ts';

@@ -1,7 +1,6 @@
 import type { Principal } from '../auth/principal.ts';
 import { Failure } from '../failure.ts';
-import { ownerOf } from '../limits/owner.ts';
-import type { SharedLimit } from '../limits/shared-limit.ts';
+import { ownerOf, type SharedLimit } from '../limits/shared-limit.ts';
 import { type Client, type Context, toCaller } from './context.ts';
 
 /** Limits for concurrent requests to this process, by their names in messages. `waits` are writes that wait. */

@@ -1,7 +1,6 @@
 import { isNestedDeeperThan, maxJsonDepth } from '../json/depth.ts';
 import { findJsonFault, findRepeatedName } from '../json/fault.ts';
-import { ownerOf } from '../limits/owner.ts';
-import type { Reservation } from '../limits/shared-limit.ts';
+import { ownerOf, type Reservation } from '../limits/shared-limit.ts';
 import type { Call } from './call.ts';
 import { HttpProblemError } from './error-answers.ts';
 import type { Check, Fault } from './generated/validators.js';

@@ -1,7 +1,6 @@
 import type { Principal } from '../auth/principal.ts';
 import type { Config } from '../config.ts';
-import { ownerOf } from '../limits/owner.ts';
-import { SharedLimit } from '../limits/shared-limit.ts';
+import { ownerOf, SharedLimit } from '../limits/shared-limit.ts';
 import { HttpProblemError } from './error-answers.ts';
 import { Deadlines } from './timeouts.ts';
 

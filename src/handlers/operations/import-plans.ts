@@ -1,5 +1,5 @@
 import { Failure } from '../../failure.ts';
-import { ownerOf } from '../../limits/owner.ts';
+import { ownerOf } from '../../limits/shared-limit.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import type { Context } from '../context.ts';
 import { Body } from '../imports/body.ts';
