@@ -2,7 +2,66 @@ import type { Redis } from 'ioredis';
 import { sharedFormat, storeFormat } from '../format.ts';
 import type { Names } from '../names.ts';
 import { untilReplicated } from './barrier.ts';
-import { type FunctionName, functions } from './functions.ts';
+
+/**
+ * The Redis functions that the files of `functions/` define, and the flag with which each is registered (see
+ * `functions/register.lua`). Without a flag, a function may write, unless Redis has no memory left.
+ */
+const functions = {
+  commit: '',
+  commit_freeing: 'allow-oom',
+  touch: 'allow-oom',
+  present: 'allow-oom',
+  mark: 'allow-oom',
+  fail_plan: 'allow-oom',
+  indexing: 'no-writes',
+  claim: 'allow-oom',
+  rebuild_request: '',
+  rebuild_begin: 'allow-oom',
+  rebuild_close: 'allow-oom',
+  rebuild_abandon: 'allow-oom',
+  rebuild_clear: 'allow-oom',
+  adopt_generation: 'allow-oom',
+  rebuild_read: 'no-writes',
+  request_repair: 'allow-oom',
+  request_history: 'allow-oom',
+  audit_page: 'no-writes',
+  audit_plans: 'no-writes',
+  audit_history: 'no-writes',
+  index_state: 'no-writes',
+  note_live_index: 'allow-oom',
+  replace_live_index: 'allow-oom',
+  note_history_index: 'allow-oom',
+  replace_history_index: 'allow-oom',
+  restore_history: 'allow-oom',
+  drift_sums: 'no-writes',
+  claim_history: 'allow-oom',
+  mark_history: 'allow-oom',
+  fail_history: 'allow-oom',
+  pipeline: 'no-writes',
+  announced: 'allow-oom',
+  page: 'no-writes',
+  feed_page: 'no-writes',
+  read_plan: 'no-writes',
+  bodies: 'no-writes',
+  oldest_pending: 'allow-oom',
+  trim: 'allow-oom',
+  retire: 'allow-oom',
+  lease: 'allow-oom',
+  forget: 'allow-oom',
+  store_dead_letter: '',
+  list_dead_letters: 'no-writes',
+  redrive_dead_letter: 'allow-oom',
+  drop_dead_letter: 'allow-oom',
+  note_loss: 'allow-oom',
+  set_notes: 'allow-oom',
+  ensure_group: 'allow-oom',
+  upgrade: 'allow-oom',
+  restore: '',
+} as const;
+
+/** The name of a Redis function. */
+export type FunctionName = keyof typeof functions;
 
 const files = [
   'common',

@@ -1,8 +1,7 @@
 import { inGroups } from '../../groups.ts';
 import type { Store } from '../connection.ts';
 import { mapRedisErrors } from '../errors.ts';
-import type { FunctionName } from '../functions.ts';
-import { call } from '../library.ts';
+import { call, type FunctionName } from '../library.ts';
 import { type PlanProgress, readManyIndexing } from '../reads.ts';
 
 /** Limits of one read, which blocks Redis and takes memory. */
