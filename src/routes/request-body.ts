@@ -1,5 +1,4 @@
-import { isNestedDeeperThan, maxJsonDepth } from '../json/depth.ts';
-import { findJsonFault, findRepeatedName } from '../json/fault.ts';
+import { type JsonMessages, parseJson } from '../json/parse.ts';
 import { ownerOf, type Reservation } from '../limits/shared-limit.ts';
 import type { Call } from './call.ts';
 import { HttpProblemError } from './error-answers.ts';
@@ -65,7 +64,9 @@ export async function readRequestBody(
   else {
     try {
       const hint = bulk && `To send many, use ${bulk} with one on each line (application/x-ndjson).`;
-      value = parseJson(await readBytes(request, limits, reservation), hint);
+      const parsed = parseJson(await readBytes(request, limits, reservation), jsonMessages(hint));
+      if ('detail' in parsed) throw malformed(parsed.detail);
+      value = parsed.value;
       const faults = check(value);
       if (faults.length > 0) throw invalid(value, faults, furtherFaults(value, call.params), hint);
     } catch (error) {
@@ -179,41 +180,18 @@ function malformed(detail: string): HttpProblemError {
   return new HttpProblemError('malformed-body', { detail });
 }
 
-const utf8 = new TextDecoder('utf-8', { fatal: true });
-
-/**
- * @param hint for a client that sends several values; undefined for none
- * @throws {HttpProblemError} 400 if the bytes are not JSON in UTF-8, nested too deeply, or have a name twice in an object
- */
-function parseJson(bytes: Uint8Array, hint: string | undefined): unknown {
-  let text: string;
-  try {
-    text = utf8.decode(bytes);
-  } catch {
-    throw malformed('The body is not valid UTF-8 (RFC 8259 §8.1).');
-  }
-  if (isNestedDeeperThan(maxJsonDepth, text)) {
-    throw malformed(`Lists and objects are nested more than ${maxJsonDepth} levels deep.`);
-  }
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    throw malformed(describeMalformed(text, hint));
-  }
-  const repeated = findRepeatedName(text, value);
-  if (repeated === undefined) return value;
-  const { line, column, problem } = repeated;
-  throw malformed(
-    `The body is ambiguous: at line ${line}, column ${column}, ${problem}. Remove one of them.`,
-  );
-}
-
-function describeMalformed(text: string, hint: string | undefined): string {
-  if (text === '') return 'The body is empty. Send JSON (RFC 8259).';
-  const fault = findJsonFault(text);
-  if (fault === undefined) return 'The body is not valid JSON (RFC 8259).';
-  const { line, column, problem, isAfterValue } = fault;
-  const more = isAfterValue && hint !== undefined ? ` ${hint}` : '';
-  return `The body is not valid JSON (RFC 8259): at line ${line}, column ${column}, ${problem}.${more}`;
+/** @param hint for a client that sends several values; undefined for none */
+function jsonMessages(hint: string | undefined): JsonMessages {
+  return {
+    notUtf8: 'The body is not valid UTF-8 (RFC 8259 §8.1).',
+    invalid(fault, text) {
+      if (text === '') return 'The body is empty. Send JSON (RFC 8259).';
+      if (fault === undefined) return 'The body is not valid JSON (RFC 8259).';
+      const { line, column, problem, isAfterValue } = fault;
+      const more = isAfterValue && hint !== undefined ? ` ${hint}` : '';
+      return `The body is not valid JSON (RFC 8259): at line ${line}, column ${column}, ${problem}.${more}`;
+    },
+    ambiguous: ({ line, column, problem }) =>
+      `The body is ambiguous: at line ${line}, column ${column}, ${problem}. Remove one of them.`,
+  };
 }

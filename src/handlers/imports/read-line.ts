@@ -1,5 +1,4 @@
-import { isNestedDeeperThan, maxJsonDepth } from '../../json/depth.ts';
-import { findJsonFault, findRepeatedName } from '../../json/fault.ts';
+import { type JsonMessages, parseJson } from '../../json/parse.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Requests } from '../../routes/generated/handlers.ts';
 import type { components } from '../../routes/generated/types.ts';
@@ -31,7 +30,16 @@ export type LineDocument = Pick<PlanDocument, 'org' | 'objects' | 'body'> & {
   readonly base: string | undefined;
 };
 
-const utf8 = new TextDecoder('utf-8', { fatal: true });
+const jsonMessages: JsonMessages = {
+  notUtf8:
+    'The line is not valid UTF-8 (RFC 8259 §8.1). A file in UTF-16, Latin-1 or Windows-1252 must be converted first.',
+  invalid(fault) {
+    const place = fault === undefined ? '' : `: at column ${fault.column}, ${fault.problem}`;
+    return `The line is not valid JSON (RFC 8259)${place}. A line is one whole plan: write it without line breaks.`;
+  },
+  ambiguous: ({ column, problem }) =>
+    `The line is ambiguous: at column ${column}, ${problem}. Remove one of them.`,
+};
 
 /** Returns the plan of a line, or why the line is rejected. */
 export function readLine(
@@ -41,28 +49,9 @@ export function readLine(
 ): { readonly document: LineDocument } | { readonly refused: Refused; readonly objectId?: string } {
   if (bytes === undefined)
     return { refused: problem('body-too-large', { detail: `The line exceeds ${maxBytes} bytes.` }) };
-  let text: string;
-  try {
-    text = utf8.decode(bytes);
-  } catch {
-    return malformed(
-      'The line is not valid UTF-8 (RFC 8259 §8.1). A file in UTF-16, Latin-1 or Windows-1252 must be converted first.',
-    );
-  }
-  if (isNestedDeeperThan(maxJsonDepth, text)) {
-    return malformed(`Lists and objects are nested more than ${maxJsonDepth} levels deep.`);
-  }
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    return malformed(describeMalformed(text));
-  }
-  const repeated = findRepeatedName(text, value);
-  if (repeated !== undefined) {
-    const { column, problem } = repeated;
-    return malformed(`The line is ambiguous: at column ${column}, ${problem}. Remove one of them.`);
-  }
+  const parsed = parseJson(bytes, jsonMessages);
+  if ('detail' in parsed) return { refused: problem('malformed-body', { detail: parsed.detail }) };
+  const { value } = parsed;
   if (isObject(value) && 'delete' in value) return readDeletion(value);
   const { tree, revision } = unwrap(value);
   // 0 is no revision, but says that there must be none.
@@ -108,16 +97,6 @@ function isObject(value: unknown): value is object {
 
 function checkRevision(revision: unknown): readonly Fault[] {
   return checkRevisionNumber(revision).map(({ detail }) => ({ pointer: '/revision', detail }));
-}
-
-function malformed(detail: string): { readonly refused: Refused } {
-  return { refused: problem('malformed-body', { detail }) };
-}
-
-function describeMalformed(text: string): string {
-  const fault = findJsonFault(text);
-  const place = fault === undefined ? '' : `: at column ${fault.column}, ${fault.problem}`;
-  return `The line is not valid JSON (RFC 8259)${place}. A line is one whole plan: write it without line breaks.`;
 }
 
 function invalid(value: unknown, faults: readonly Fault[]): Refused {

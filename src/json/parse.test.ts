@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'bun:test';
 import { expectLinearTime } from '../patterns/linear-time.fixture.ts';
-import { findJsonFault, findRepeatedName } from './fault.ts';
+import { findJsonFault, findRepeatedName } from './parse.ts';
 
 /** Returns `line:column problem`; undefined if the text is valid. */
 function describeFault(text: string): string | undefined {

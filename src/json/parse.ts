@@ -1,5 +1,5 @@
 import { printParseErrorCode, visit } from 'jsonc-parser';
-import { hasMembers } from './depth.ts';
+import { hasMembers, isNestedDeeperThan, maxJsonDepth } from './depth.ts';
 
 /** The first syntax error of a JSON text (RFC 8259). Line and column count from 1, in UTF-16 code units. */
 interface JsonFault {
@@ -9,6 +9,42 @@ interface JsonFault {
   readonly problem: string;
   /** Whether a complete value precedes the error. */
   readonly isAfterValue: boolean;
+}
+
+/** What to tell a client about its JSON, which may be a body or a line. */
+export interface JsonMessages {
+  readonly notUtf8: string;
+  readonly invalid: (fault: JsonFault | undefined, text: string) => string;
+  /** For a name that an object has twice. */
+  readonly ambiguous: (fault: JsonFault) => string;
+}
+
+const utf8 = new TextDecoder('utf-8', { fatal: true });
+
+/**
+ * Parses the JSON of a client. Returns a message instead if the bytes are not JSON in UTF-8, nested too deeply, or have a
+ * name twice in an object.
+ */
+export function parseJson(
+  bytes: Uint8Array,
+  messages: JsonMessages,
+): { readonly value: unknown } | { readonly detail: string } {
+  let text: string;
+  try {
+    text = utf8.decode(bytes);
+  } catch {
+    return { detail: messages.notUtf8 };
+  }
+  if (isNestedDeeperThan(maxJsonDepth, text))
+    return { detail: `Lists and objects are nested more than ${maxJsonDepth} levels deep.` };
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    return { detail: messages.invalid(findJsonFault(text), text) };
+  }
+  const repeated = findRepeatedName(text, value);
+  return repeated === undefined ? { value } : { detail: messages.ambiguous(repeated) };
 }
 
 const endExpected = 'EndOfFileExpected';
