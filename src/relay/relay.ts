@@ -18,7 +18,7 @@ import {
   takeOver,
   trim,
 } from '../store/indexing/changes.ts';
-import { recordSpans } from '../tracing/spans.ts';
+import { recordSpans } from '../tracing/trace.ts';
 import { type Batch, groupBatches } from './batches.ts';
 
 /*

@@ -1,7 +1,6 @@
 import type { Principal } from '../auth/principal.ts';
 import type { Reservation } from '../limits/shared-limit.ts';
-import { beginRequest, isTracing, type RequestSpan } from '../tracing/spans.ts';
-import { createTraceparent, parseTraceparent, readTraceId } from '../tracing/trace.ts';
+import { beginRequest, isTracing, type RequestSpan, readTraceId } from '../tracing/trace.ts';
 import type { AnyAnswer } from './answer.ts';
 import type { Payload, ResponseState } from './response-writer.ts';
 
@@ -37,7 +36,6 @@ export class Call {
   reason: string | undefined = undefined;
   isAnswered = false;
   readonly request: Request;
-  #trace: string | undefined = undefined;
   #span: RequestSpan | undefined = undefined;
 
   constructor(target: Target, request: Request) {
@@ -47,24 +45,24 @@ export class Call {
     this.method = request.method;
   }
 
-  /** The W3C traceparent. It is only created when it is first used, because successful reads never need it. */
+  /** The span only begins when it is first used, because successful reads never need a trace. */
+  #useSpan(): RequestSpan {
+    this.#span ??= beginRequest(this.request.headers.get('traceparent'), this.startedMs);
+    return this.#span;
+  }
+
+  /** The W3C traceparent. */
   get trace(): string {
-    if (this.#trace === undefined) {
-      const given = parseTraceparent(this.request.headers.get('traceparent'));
-      this.#span = beginRequest(given, this.startedMs);
-      this.#trace = this.#span?.traceparent ?? given ?? createTraceparent();
-    }
-    return this.#trace;
+    return this.#useSpan().traceparent;
   }
 
   /** Ends the span of the request, if tracing is on. */
   endSpan(status: number): void {
-    // Reading `trace` begins the span, unless a handler has done so.
-    if (!isTracing() || this.trace === '') return;
+    if (!isTracing()) return;
     const { method, target } = this;
     const attributes = { 'http.request.method': method, 'http.response.status_code': status };
     const route = target.path === null ? {} : { 'http.route': target.path };
-    this.#span?.end(`${method} ${target.path ?? ''}`.trim(), { ...attributes, ...route }, status >= 500);
+    this.#useSpan().end(`${method} ${target.path ?? ''}`.trim(), { ...attributes, ...route }, status >= 500);
   }
 
   /** Aborted when the client's connection ends before the answer does. Only created when it is first used. */

@@ -1,5 +1,5 @@
 import { Failure } from '../failure.ts';
-import { recordSpans } from '../tracing/spans.ts';
+import { recordSpans } from '../tracing/trace.ts';
 import { measureClock } from './clock.ts';
 import { refreshClock, type Store, untilReady } from './connection.ts';
 import {

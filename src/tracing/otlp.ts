@@ -11,7 +11,7 @@ import {
 } from '@opentelemetry/sdk-trace';
 import type { Config } from '../config.ts';
 import type { Metrics } from '../metrics/metrics.ts';
-import { startTracing } from './spans.ts';
+import { startTracing } from './trace.ts';
 
 /** Maximum number of queued spans; further ones are dropped. */
 const maxQueueSize = 2_048;

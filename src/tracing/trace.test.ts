@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'bun:test';
-import { createTraceparent, parseTraceparent, readTraceId } from './trace.ts';
+import { beginRequest, readTraceId } from './trace.ts';
 
-const readTrace = (header: string | null) => parseTraceparent(header) ?? createTraceparent();
+const readTrace = (header: string | null) => beginRequest(header, 0).traceparent;
 
 const id = '4bf92f3577b34da6a3ce929d0e0e4736';
 const valid = `00-${id}-00f067aa0ba902b7-01`;

@@ -12,7 +12,7 @@ import {
   markHistory,
   type RejectedRevision,
 } from '../../store/indexing/history.ts';
-import { recordSpans } from '../../tracing/spans.ts';
+import { recordSpans } from '../../tracing/trace.ts';
 import { logEntry } from '../entries.ts';
 
 /** Dependencies of `storeRevisions`. */

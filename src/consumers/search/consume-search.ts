@@ -3,7 +3,7 @@ import { failpoint } from '../../failpoint.ts';
 import type { SearchMeter } from '../../metrics/search.ts';
 import { ShutdownError } from '../../retry.ts';
 import { mark, targetGenerations, type WrittenPlan } from '../../store/indexing/projection.ts';
-import { recordSpans } from '../../tracing/spans.ts';
+import { recordSpans } from '../../tracing/trace.ts';
 import type { DeliveryGroup } from '../batch-buffer.ts';
 import { BatchLoop, type BatchLoopDeps, type BatchSteps } from '../batch-loop.ts';
 import { logEntry } from '../entries.ts';

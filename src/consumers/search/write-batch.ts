@@ -2,7 +2,7 @@ import { toReason } from '../../error-reason.ts';
 import { BulkOverloadError, type StepResult, sendBulk } from '../../es/bulk.ts';
 import { failpoint } from '../../failpoint.ts';
 import { failPlan, type PresentRequest, type WrittenPlan } from '../../store/indexing/projection.ts';
-import { recordSpans } from '../../tracing/spans.ts';
+import { recordSpans } from '../../tracing/trace.ts';
 import type { BatchLimits } from '../batch-budget.ts';
 import { logEntry } from '../entries.ts';
 import { type BatchDeps, type Prepared, prepare } from './prepare-batch.ts';
