@@ -1,3 +1,4 @@
+import type { Failure } from '../failure.ts';
 import { type ProblemCode, type ProblemDocument, problems } from './generated/problems.ts';
 
 /**
@@ -51,7 +52,7 @@ export type ProblemAnswer<Code extends ProblemCode, Headers> = Code extends Prob
   : never;
 
 /** Members that a problem may have in addition to its table entry: those of RFC 9457 and extensions of the contract. */
-export type ProblemMembers = Omit<ProblemDocument, 'type' | 'title' | 'status'>;
+type ProblemMembers = Omit<ProblemDocument, 'type' | 'title' | 'status'>;
 
 /**
  * Returns an answer with the problem `code`. It is assignable to an operation's answer only if the operation declares
@@ -76,4 +77,31 @@ export function problem(
   const answer = { status, headers, body: { ...problems[code], ...members } };
   // The compiler does not see that status and code come from one row of the table.
   return answer as ProblemAnswer<ProblemCode, HeaderValues>;
+}
+
+/** Ends a request early, with a problem that the protocol layer itself answers. */
+export class HttpProblemError extends Error {
+  override readonly name = 'HttpProblemError';
+  readonly answer: AnyAnswer;
+
+  constructor(
+    code: ProblemCode,
+    { headers = {}, ...members }: ProblemMembers & { readonly headers?: HeaderValues } = {},
+  ) {
+    super(code);
+    this.answer = problem(code, { ...members, headers });
+  }
+}
+
+/** Returns the answer to a failure of the layers below; undefined if the contract does not define its code. */
+export function answerToFailure({ code, detail, retryAfterS }: Failure): AnyAnswer | undefined {
+  if (!isProblemCode(code)) return undefined;
+  // Without `Retry-After` (RFC 9110 §15.6.4), a client may retry at once.
+  const afterS = retryAfterS ?? (problems[code].status === 503 ? 1 : undefined);
+  const headers: HeaderValues = afterS === undefined ? {} : { 'retry-after': afterS };
+  return problem(code, { detail, headers });
+}
+
+function isProblemCode(code: string): code is ProblemCode {
+  return Object.hasOwn(problems, code);
 }

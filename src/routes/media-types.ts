@@ -1,5 +1,5 @@
 import { MIMEType } from 'node:util';
-import { HttpProblemError } from './error-answers.ts';
+import { HttpProblemError } from './answer.ts';
 import { readHeader } from './request-limits.ts';
 
 /** The media types of a request's body. */

@@ -1,5 +1,5 @@
+import { HttpProblemError } from './answer.ts';
 import type { Call } from './call.ts';
-import { HttpProblemError } from './error-answers.ts';
 import type { Check, Fault } from './generated/validators.js';
 import { readHeader } from './request-limits.ts';
 

@@ -1,8 +1,7 @@
 import { Elysia } from 'elysia';
 import type { Authenticate, AuthenticationFailure, Principal } from '../auth/principal.ts';
-import { type AnyAnswer, problem } from './answer.ts';
+import { type AnyAnswer, HttpProblemError, problem } from './answer.ts';
 import { Call, type Target } from './call.ts';
-import { HttpProblemError } from './error-answers.ts';
 import { type Consumes, negotiate, readMediaType } from './media-types.ts';
 import { type Parameter, readParameters } from './parameters.ts';
 import { awaitReserved, type FurtherFaults, type RequestBody, readRequestBody } from './request-body.ts';

@@ -1,7 +1,7 @@
 import { type JsonMessages, parseJson } from '../json/parse.ts';
 import { ownerOf, type Reservation } from '../limits/shared-limit.ts';
+import { HttpProblemError } from './answer.ts';
 import type { Call } from './call.ts';
-import { HttpProblemError } from './error-answers.ts';
 import type { Check, Fault } from './generated/validators.js';
 import type { RequestLimits } from './request-limits.ts';
 import type { Deadlines } from './timeouts.ts';

@@ -1,7 +1,7 @@
 import type { Principal } from '../auth/principal.ts';
 import type { Config } from '../config.ts';
 import { ownerOf, SharedLimit } from '../limits/shared-limit.ts';
-import { HttpProblemError } from './error-answers.ts';
+import { HttpProblemError } from './answer.ts';
 import { Deadlines } from './timeouts.ts';
 
 /**

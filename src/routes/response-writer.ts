@@ -1,7 +1,7 @@
+import { Failure } from '../failure.ts';
 import { readTraceId } from '../tracing/trace.ts';
-import { type AnyAnswer, Json } from './answer.ts';
+import { type AnyAnswer, answerToFailure, HttpProblemError, Json, problem } from './answer.ts';
 import { type Call, type Logger, type Meter, recordAnswer, type Target } from './call.ts';
-import { answerToError } from './error-answers.ts';
 import { type Answers, ContractViolationError, createResponseValidator } from './response-validation.ts';
 import { holdingTimeout, type IdleTimeout } from './timeouts.ts';
 
@@ -40,7 +40,22 @@ const problemMediaType = 'application/problem+json';
 export function createWriter(options: WriterOptions) {
   const { logger, meter, onViolation, isClosing = () => false, idleTimeout, isLast = false } = options;
   const isStrict = options.validateResponses === 'throw';
-  const answerTo = (error: unknown, call: Call) => answerToError(error, call, logger);
+
+  /** Returns the problem for an error. Logs an unexpected error in full, and tells the client only its id. */
+  function answerTo(error: unknown, call: Call): AnyAnswer {
+    if (error instanceof HttpProblemError) return error.answer;
+    if (error instanceof Failure) {
+      const answer = answerToFailure(error);
+      if (answer !== undefined) {
+        call.reason = error.reason;
+        return answer;
+      }
+    }
+    const { method, target, trace } = call;
+    const fields = { err: error, method, route: target.path ?? undefined, trace: readTraceId(trace) };
+    logger.error(fields, 'unexpected error');
+    return problem('internal');
+  }
 
   /** Writes an answer; without a media type, one that no operation declares. */
   function write(call: Call, set: ResponseState, answer: AnyAnswer, mediaType = problemMediaType): Payload {

@@ -2,7 +2,7 @@ import { bearer } from '@elysiajs/bearer';
 import { Elysia } from 'elysia';
 import type { AuthenticationFailure, Principal } from '../auth/principal.ts';
 import { normalizeBearer } from '../auth/verify.ts';
-import { HttpProblemError } from './error-answers.ts';
+import { HttpProblemError } from './answer.ts';
 
 /**
  * A lone surrogate, which neither a query nor a form can have as a name: tokens there end up in logs (RFC 6750 §5.3).
