@@ -3,8 +3,7 @@ import { ownerOf, type Reservation } from '../limits/shared-limit.ts';
 import { HttpProblemError } from './answer.ts';
 import type { Call } from './call.ts';
 import type { Check, Fault } from './generated/validators.js';
-import type { RequestLimits } from './request-limits.ts';
-import type { Deadlines } from './timeouts.ts';
+import type { Deadlines, RequestLimits } from './request-limits.ts';
 
 /** The body of a request, as its route declares it. */
 export interface RequestBody {
@@ -159,16 +158,7 @@ function inTime<T>(reading: Promise<T>, deadlines: Deadlines): Promise<T> {
   const deadline = deadlines.start(() =>
     reject(new HttpProblemError('body-timeout', { detail: 'The body did not arrive in time. Retry.' })),
   );
-  reading.then(
-    (value) => {
-      deadlines.end(deadline);
-      resolve(value);
-    },
-    (error: unknown) => {
-      deadlines.end(deadline);
-      reject(error);
-    },
-  );
+  reading.then(resolve, reject).then(() => deadlines.end(deadline));
   return promise;
 }
 

@@ -2,8 +2,8 @@ import { Failure } from '../failure.ts';
 import { readTraceId } from '../tracing/trace.ts';
 import { type AnyAnswer, answerToFailure, HttpProblemError, Json, problem } from './answer.ts';
 import { type Call, type Logger, type Meter, recordAnswer, type Target } from './call.ts';
+import { holdingTimeout, type IdleTimeout } from './idle-timeout.ts';
 import { type Answers, ContractViolationError, createResponseValidator } from './response-validation.ts';
-import { holdingTimeout, type IdleTimeout } from './timeouts.ts';
 
 export interface WriterOptions {
   /**
