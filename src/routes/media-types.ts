@@ -121,25 +121,19 @@ function readQuality(mediaType: string, ranges: readonly Range[]): number {
 /** `0` to `1` with at most three decimals (RFC 9110 §12.4.2). */
 const qualityPattern = /^(?:0(?:\.[0-9]{0,3})?|1(?:\.0{0,3})?)$/;
 
+/** Two tokens (RFC 9110 §5.6.2) in optional white space (§5.6.3), up to the parameters. Takes linear time. */
+const rangePattern = /^[ \t]*([\w!#$%&'*+.^`|~-]+)\/([\w!#$%&'*+.^`|~-]+)[ \t]*(?:;|$)/;
+
 function parseRange(text: string): Range[] {
-  const start = endOfSpace(text, 0);
-  const slash = endOfToken(text, start);
-  const end = endOfToken(text, slash + 1);
-  if (slash === start || text[slash] !== '/' || end === slash + 1) return [];
-  const parameters = endOfSpace(text, end);
-  if (parameters < text.length && text[parameters] !== ';') return [];
-  return [
-    {
-      type: text.slice(start, slash).toLowerCase(),
-      subtype: text.slice(slash + 1, end).toLowerCase(),
-      quality: qualityIn(text.slice(parameters + 1)),
-    },
-  ];
+  const found = rangePattern.exec(text);
+  if (found === null) return [];
+  const [range, type = '', subtype = ''] = found;
+  const quality = qualityIn(text.slice(range.length));
+  return [{ type: type.toLowerCase(), subtype: subtype.toLowerCase(), quality }];
 }
 
 /** Returns the first valid quality; 1 if there is none. */
 function qualityIn(parameters: string): number {
-  if (parameters === '') return 1;
   for (const parameter of parameters.split(';')) {
     const equals = parameter.indexOf('=');
     if (equals === -1 || parameter.slice(0, equals).trim().toLowerCase() !== 'q') continue;
@@ -147,23 +141,4 @@ function qualityIn(parameters: string): number {
     if (qualityPattern.test(value)) return Number(value);
   }
   return 1;
-}
-
-/** Tokens (RFC 9110 §5.6.2) are read character by character: in linear time. */
-const isTokenCode = Array.from({ length: 128 }, (_, code) =>
-  /[!#$%&'*+.^_`|~0-9A-Za-z-]/.test(String.fromCharCode(code)),
-);
-
-/** Returns the end of the token that begins at `from`; `from` itself if there is none. */
-function endOfToken(text: string, from: number): number {
-  let at = from;
-  while (at < text.length && isTokenCode[text.charCodeAt(at)] === true) at += 1;
-  return at;
-}
-
-/** Returns the end of the optional white space (RFC 9110 §5.6.3) that begins at `from`. */
-function endOfSpace(text: string, from: number): number {
-  let at = from;
-  while (at < text.length && (text[at] === ' ' || text[at] === '\t')) at += 1;
-  return at;
 }
