@@ -52,7 +52,7 @@ export function readParameters(
       const advice = found.length > 0 ? adviceOn(parameter, texts, url) : '';
       for (const { pointer, detail } of found) faults.push({ pointer, detail: `${detail}${advice}` });
     } else if (place === 'header') {
-      value = readHeaderTexts(parameter, readHeader(headers, name), faults);
+      value = readTexts(parameter, splitHeader(parameter, readHeader(headers, name)), faults);
     } else {
       value = readPath(parameter, path[name], faults);
     }
@@ -113,16 +113,10 @@ function readPath(parameter: Parameter, text: string | null | undefined, faults:
   return undefined;
 }
 
-function readHeaderTexts(parameter: Parameter, text: string | null, faults: Fault[]): unknown {
-  if (text === null && !parameter.required) return parameter.fallback;
-  if (text === null) return readTexts(parameter, [], faults);
-  if (!parameter.list) return readText(parameter, text, faults);
+function splitHeader({ list }: Parameter, text: string | null): readonly string[] {
+  if (text === null) return [];
   // Repeated headers arrive joined by commas, and may be sent so (RFC 9110 §5.3).
-  return readTexts(
-    parameter,
-    text.split(',').map((item) => item.trim()),
-    faults,
-  );
+  return list ? text.split(',').map((item) => item.trim()) : [text];
 }
 
 function readTexts(parameter: Parameter, texts: readonly string[], faults: Fault[]): unknown {
@@ -135,11 +129,8 @@ function readTexts(parameter: Parameter, texts: readonly string[], faults: Fault
   if (list) {
     // A comma has no other meaning in a number.
     const items = parameter.scalar === 'string' ? texts : texts.flatMap((text) => text.split(','));
-    return checked(
-      parameter,
-      items.map((text) => coerce(parameter.scalar, text)),
-      faults,
-    );
+    const values = items.map((text) => coerce(parameter.scalar, text));
+    return checked(parameter, values, faults);
   }
   if (second === undefined) return readText(parameter, first, faults);
   faults.push({ pointer: name, detail: 'must be given once' });
