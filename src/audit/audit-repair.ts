@@ -1,9 +1,9 @@
+import type { Engines } from '../engines.ts';
 import { type BulkStep, bulk } from '../es/bulk.ts';
 import { orUnavailable } from '../es/search-errors.ts';
 import { inGroups } from '../groups.ts';
 import { historyWanted } from '../store/indexing/history.ts';
 import { filterPendingRepairs, requestHistory, requestRepairs } from '../store/indexing/repair.ts';
-import type { AuditDeps } from './compare.ts';
 import type { Finding } from './finding.ts';
 
 /** Maximum number of findings in memory, which take a few megabytes. */
@@ -62,7 +62,7 @@ export class Repair {
   }
 
   /** Requests the repairs, and deletes the documents that they would not find. Throws `Failure('unavailable')`. */
-  async request({ store, search }: AuditDeps): Promise<RequestedRepairs> {
+  async request({ store, search }: Engines): Promise<RequestedRepairs> {
     for (const steps of inGroups(this.#deletes, batchDocuments)) await orUnavailable(bulk({ search }, steps));
     const planIds = [...this.#plans];
     return {
@@ -83,7 +83,7 @@ export class Repair {
  * still pending. Throws `Failure('unavailable')`.
  */
 export async function untilRepaired(
-  { store }: AuditDeps,
+  { store }: Engines,
   { lastRevision, planIds }: RequestedRepairs,
   { signal, onProgress }: { readonly signal: AbortSignal; onProgress(pending: number): void },
 ): Promise<number> {

@@ -1,8 +1,8 @@
+import type { Engines } from '../engines.ts';
 import { sumBuckets } from '../es/checksums.ts';
 import { refresh } from '../es/refresh.ts';
 import { failpoint } from '../failpoint.ts';
 import { readSums, type Sum } from '../store/indexing/drift.ts';
-import type { AuditDeps } from './compare.ts';
 
 /** With more pending plans than this, nothing is compared: most buckets would be changing. */
 const maxPending = 5_000;
@@ -22,7 +22,7 @@ interface Buckets {
  * same sums before and after the check, with nothing pending. Returns undefined while too many plans are pending.
  */
 export async function compareBuckets(
-  { store, search }: AuditDeps,
+  { store, search }: Engines,
   index: string,
 ): Promise<Buckets | undefined> {
   const before = await failpoint('antiEntropy.sums', () => readSums(store, maxPending));

@@ -1,6 +1,7 @@
+import type { Engines } from '../engines.ts';
 import { Failure } from '../failure.ts';
 import { readGenerations } from '../store/indexing/generations.ts';
-import { type AuditDeps, type AuditOptions, compare } from './compare.ts';
+import { type AuditOptions, compare } from './compare.ts';
 import type { Counts } from './finding.ts';
 
 /** Each attempt after the first one follows a rebuild that has ended during the audit. */
@@ -18,7 +19,7 @@ interface LiveAudit {
  * Compares the live index with Redis. If a rebuild replaces the index meanwhile, starts again with the new one, because
  * the old one is no longer written. Throws `Failure('unavailable')`.
  */
-export async function compareLive(deps: AuditDeps, options: Omit<AuditOptions, 'index'>): Promise<LiveAudit> {
+export async function compareLive(deps: Engines, options: Omit<AuditOptions, 'index'>): Promise<LiveAudit> {
   for (let attempt = 1; ; attempt++) {
     const index = await liveIndex(deps);
     try {
@@ -37,6 +38,6 @@ export async function compareLive(deps: AuditDeps, options: Omit<AuditOptions, '
   }
 }
 
-async function liveIndex({ store, search }: AuditDeps): Promise<string> {
+async function liveIndex({ store, search }: Engines): Promise<string> {
   return (await readGenerations(store))?.live ?? search.names.plans;
 }

@@ -1,7 +1,7 @@
+import type { Engines } from '../engines.ts';
 import { inBuckets } from '../es/checksums.ts';
-import type { Query, Search } from '../es/client.ts';
+import type { Query } from '../es/client.ts';
 import { orphans } from '../es/orphans.ts';
-import type { Store } from '../store/connection.ts';
 import { readHead } from '../store/feed/exports.ts';
 import {
   countChanges,
@@ -67,17 +67,11 @@ export interface AuditOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Dependencies of an audit. */
-export interface AuditDeps {
-  readonly store: Store;
-  readonly search: Search;
-}
-
 /**
  * Compares an index with Redis. Throws `Failure('unavailable')` if an engine does not answer, or the index is deleted
  * meanwhile; the findings until then are incomplete.
  */
-export async function compare(deps: AuditDeps, options: AuditOptions): Promise<Counts> {
+export async function compare(deps: Engines, options: AuditOptions): Promise<Counts> {
   const run = await begin(deps, options);
   const { buckets } = options;
   const rechecks = [
@@ -92,7 +86,7 @@ export async function compare(deps: AuditDeps, options: AuditOptions): Promise<C
   return run.counts;
 }
 
-interface Run extends AuditDeps {
+interface Run extends Engines {
   readonly reader: IndexReader;
   readonly counts: Counts;
   /** Returns a `Recheck` of items in this index, which reports those that stay wrong. */
@@ -102,7 +96,7 @@ interface Run extends AuditDeps {
 }
 
 async function begin(
-  { store, search }: AuditDeps,
+  { store, search }: Engines,
   { index, onFinding, onProgress, pauseMs = defaultPauseMs, signal }: AuditOptions,
 ): Promise<Run> {
   // TypeScript does not infer the keys.

@@ -1,6 +1,6 @@
+import type { Engines } from '../engines.ts';
 import { listAliased, listForeign, listIndices } from '../es/indices.ts';
 import { readStoreId } from '../store/identity.ts';
-import type { AuditDeps } from './compare.ts';
 
 /** Enough for a rebuild or a repair to finish moving the alias. */
 const attempts = 4;
@@ -10,7 +10,7 @@ const pauseMs = 1_000;
  * Checks that the alias points only to the live index, and that every index belongs to the same store as Redis. Returns
  * a sentence for each violation, unless all disappear within a few seconds.
  */
-export async function findMisplacedIndices({ store, search }: AuditDeps, live: string): Promise<string[]> {
+export async function findMisplacedIndices({ store, search }: Engines, live: string): Promise<string[]> {
   let found: string[] = [];
   for (let attempt = 0; attempt < attempts; attempt++) {
     if (attempt > 0) await Bun.sleep(pauseMs);

@@ -1,4 +1,5 @@
-import { type AuditDeps, type AuditOptions, compare } from './compare.ts';
+import type { Engines } from '../engines.ts';
+import { type AuditOptions, compare } from './compare.ts';
 import type { Finding } from './finding.ts';
 
 /** Number of plans whose repair is requested together. */
@@ -9,7 +10,7 @@ const batchPlans = 500;
  * difference; undefined if there is none.
  */
 export async function repairDifferences(
-  deps: AuditDeps,
+  deps: Engines,
   options: Omit<AuditOptions, 'onFinding'>,
   repair: (plans: readonly string[]) => Promise<unknown>,
 ): Promise<Finding | undefined> {

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import type { Engines } from '../engines.ts';
 import type { Search } from '../es/client.ts';
 import { refreshHistory } from '../es/history-index.ts';
 import { scan } from '../es/stored-documents.ts';
@@ -43,12 +44,6 @@ import {
  *
  * The history never changes, so a backup adds only what the folder lacks. The rest is written anew.
  */
-
-/** The engines of a store. */
-export interface Engines {
-  readonly store: Store;
-  readonly search: Search;
-}
 
 /** A line in the file of a store. That of a history has the documents of the index. */
 export type BackupRecord = PlanRecord | ChangeRecord | KeyRecord | LetterRecord;

@@ -1,4 +1,5 @@
 import { delay } from '../delay.ts';
+import type { Engines } from '../engines.ts';
 import { tree } from '../es/generated/tree.ts';
 import { getDocument, type HistoryDocument, type Newest, readNewest } from '../es/history-index.ts';
 import { inGroups } from '../groups.ts';
@@ -9,7 +10,6 @@ import { readHead } from '../store/feed/exports.ts';
 import { historyWanted } from '../store/indexing/history.ts';
 import { readKnown } from '../store/indexing/index-loss.ts';
 import { readManyIndexing, readPlan } from '../store/reads.ts';
-import type { Engines } from './backup.ts';
 import { BackupError } from './folder.ts';
 
 /*

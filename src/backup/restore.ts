@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { Engines } from '../engines.ts';
 import { toReason } from '../error-reason.ts';
 import { type BulkStep, encodeSteps, sendBulk } from '../es/bulk.ts';
 import type { Search } from '../es/client.ts';
@@ -24,7 +25,7 @@ import type { Store } from '../store/connection.ts';
 import { mapRedisErrors } from '../store/errors.ts';
 import { readStoreId } from '../store/identity.ts';
 import { forgetHistoryLoss } from '../store/indexing/index-loss.ts';
-import type { BackupRecord, Counted, Engines } from './backup.ts';
+import type { BackupRecord, Counted } from './backup.ts';
 import { BackupError, type Manifest, readRecords } from './folder.ts';
 
 /*

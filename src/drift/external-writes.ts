@@ -1,11 +1,11 @@
 import { checkAnnouncement } from '../consumers/generated/validators.js';
+import type { Engines } from '../engines.ts';
 import { type BulkStep, bulk } from '../es/bulk.ts';
 import type { Search } from '../es/client.ts';
 import { refresh } from '../es/refresh.ts';
 import { type ExternalDocument, findExternalDocuments, readCheckpoints } from '../es/sequence-numbers.ts';
 import { failpoint } from '../failpoint.ts';
 import type { Logger } from '../log.ts';
-import type { Store } from '../store/connection.ts';
 import { readOwners } from '../store/indexing/audit.ts';
 import { readPositions, writePositions } from '../store/indexing/drift.ts';
 import { requestRepairs } from '../store/indexing/repair.ts';
@@ -18,9 +18,7 @@ const maxWrites = 1_000_000;
 const maxLogged = 5;
 
 /** Dependencies of a check. */
-export interface IndexDeps {
-  readonly store: Store;
-  readonly search: Search;
+export interface IndexDeps extends Engines {
   readonly logger: Logger;
 }
 

@@ -1,12 +1,11 @@
 import type { Config } from '../config.ts';
+import type { Engines } from '../engines.ts';
 import { dropGeneration, dropNext, moveAlias } from '../es/alias.ts';
-import type { Search } from '../es/client.ts';
 import { addCopies, defaultCopies, isLost } from '../es/copies.ts';
 import { ensureHidden, mappingHash, unhide } from '../es/generation.ts';
 import { listIndices } from '../es/indices.ts';
 import { failpoint } from '../failpoint.ts';
 import type { Logger } from '../log.ts';
-import type { Store } from '../store/connection.ts';
 import { readStoreId } from '../store/identity.ts';
 import { readGenerations } from '../store/indexing/generations.ts';
 import {
@@ -20,9 +19,7 @@ import {
 import { isClean } from './check-generation.ts';
 
 /** Dependencies of the steps. */
-export interface RunStepsDeps extends Pick<Config, 'indexShards'> {
-  readonly store: Store;
-  readonly search: Search;
+export interface RunStepsDeps extends Engines, Pick<Config, 'indexShards'> {
   readonly logger: Logger;
 }
 

@@ -1,9 +1,10 @@
 import { parseArgs } from 'node:util';
 import { Repair, untilRepaired } from '../audit/audit-repair.ts';
-import { type AuditDeps, type AuditProgress, compare } from '../audit/compare.ts';
+import { type AuditProgress, compare } from '../audit/compare.ts';
 import { compareLive } from '../audit/compare-live.ts';
 import type { Counts, Finding } from '../audit/finding.ts';
 import { findMisplacedIndices } from '../audit/placement.ts';
+import type { Engines } from '../engines.ts';
 import { readHorizon } from '../store/indexing/audit.ts';
 import { forgetHistoryLoss } from '../store/indexing/index-loss.ts';
 import { AuditReport } from './audit-report.ts';
@@ -63,7 +64,7 @@ function readOptions(args: readonly string[]) {
 
 /** Compares an index. With `--repair`, repairs and compares again, as long as the differences decrease. */
 async function run(
-  deps: AuditDeps,
+  deps: Engines,
   options: Options,
   report: AuditReport,
   signal: AbortSignal,
@@ -110,7 +111,7 @@ interface Listeners {
 }
 
 async function compareOnce(
-  deps: AuditDeps,
+  deps: Engines,
   { index, history }: Options,
   signal: AbortSignal,
   report: Listeners,

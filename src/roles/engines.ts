@@ -1,5 +1,5 @@
-import type { Engines } from '../backup/backup.ts';
 import type { Config } from '../config.ts';
+import type { Engines } from '../engines.ts';
 import { openSearch } from '../es/client.ts';
 import { createLogger } from '../log.ts';
 import { Names } from '../names.ts';

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
-import type { Engines } from '../backup/backup.ts';
 import { findLost, type Lost, writeBack } from '../backup/recover.ts';
+import type { Engines } from '../engines.ts';
 import { orFault } from './backup.ts';
 import { withEngines } from './engines.ts';
 import { exitCodes, type OneShot } from './one-shot.ts';
