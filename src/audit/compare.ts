@@ -22,8 +22,8 @@ import {
 import { comparePlans, comparePlansAgain } from './compare-plans.ts';
 import { findUnkept, recheckUnkept } from './compare-revisions.ts';
 import { type Counts, type Finding, kinds } from './finding.ts';
-import { type IndexReader, openIndexReader } from './index-reader.ts';
-import { Recheck, type RecheckDeps } from './recheck.ts';
+import { openIndexReader } from './index-reader.ts';
+import { collect, type RecheckDeps } from './recheck.ts';
 
 /*
  * The audit compares an index with Redis, document by document, while others may write. It has four parts:
@@ -74,23 +74,24 @@ export interface AuditOptions {
 export async function compare(deps: Engines, options: AuditOptions): Promise<Counts> {
   const run = await begin(deps, options);
   const { buckets } = options;
+  const query = buckets ? inBuckets(buckets) : { match_all: {} };
   const rechecks = [
-    await checkPlans(run, buckets),
-    await checkDocuments(run, buckets ? inBuckets(buckets) : { match_all: {} }),
+    await collect(run, flagPlans(run, buckets), comparePlansAgain),
+    await collect(run, flagDocuments(run, query), recheckSurplus),
   ];
-  if (buckets === undefined) rechecks.push(await checkOrphans(run));
-  if (options.history) rechecks.push(await checkRevisions(run));
+  if (buckets === undefined) rechecks.push(await collect(run, flagOrphans(run), recheckOrphans));
+  if (options.history) {
+    const history = { ...run, reader: await openIndexReader(deps.search, deps.search.names.history) };
+    rechecks.push(await collect(history, flagRevisions(history), recheckUnkept));
+  }
   // In parallel, because they spend most of the time in pauses.
-  await Promise.all(rechecks.map((each) => each.finish()));
+  await Promise.all(rechecks.map((finish) => finish()));
   run.counts.failed = await countFailed(deps.store);
   return run.counts;
 }
 
-interface Run extends Engines {
-  readonly reader: IndexReader;
+interface Run extends RecheckDeps {
   readonly counts: Counts;
-  /** Returns a `Recheck` of items in this index, which reports those that stay wrong. */
-  confirm<Flagged>(reader: IndexReader, recheck: RecheckDeps<Flagged>['recheck']): Recheck<Flagged>;
   /** Reports the progress, and throws if the audit was aborted. Must be called after every page. */
   progress(progress: AuditProgress): void;
 }
@@ -102,16 +103,15 @@ async function begin(
   // TypeScript does not infer the keys.
   const findings = Object.fromEntries(kinds.map((kind) => [kind, 0])) as Counts['findings'];
   const counts: Counts = { plans: 0, pending: 0, failed: 0, documents: 0, revisions: 0, findings };
-  const report = async (finding: Finding) => {
-    counts.findings[finding.kind]++;
-    await onFinding(finding, index);
-  };
   return {
     store,
-    search,
     reader: await openIndexReader(search, index),
+    pauseMs,
     counts,
-    confirm: ({ refresh }, recheck) => new Recheck({ pauseMs, refresh, recheck, report }),
+    async report(finding) {
+      counts.findings[finding.kind]++;
+      await onFinding(finding, index);
+    },
     progress(progress) {
       signal?.throwIfAborted();
       onProgress?.(progress);
@@ -119,21 +119,17 @@ async function begin(
   };
 }
 
-/** A part of the audit whose flagged items must still be rechecked. */
-type Unfinished = Pick<Recheck<unknown>, 'finish'>;
-
-async function checkPlans(
-  { store, reader, counts, confirm, progress }: Run,
+async function* flagPlans(
+  { store, reader, counts, progress }: Run,
   buckets?: readonly number[],
-): Promise<Unfinished> {
-  const rechecks = confirm<string>(reader, (plans) => comparePlansAgain(store, reader, plans));
+): AsyncGenerator<string> {
   const head = await readHead(store);
   const total = await countPlans(store);
   for (let after = '0', done = 0; ; ) {
     const page = await readLiving(store, after, head, buckets);
     if (page === undefined) break;
     after = page.reached;
-    for (const { flagged } of await comparePlans(store, reader, page.plans)) await rechecks.add(flagged);
+    for (const { flagged } of await comparePlans(store, reader, page.plans)) yield flagged;
     for (const { state } of page.plans) {
       if (state === 'searchable') counts.plans++;
       else if (state === 'pending') counts.pending++;
@@ -141,46 +137,38 @@ async function checkPlans(
     done += page.plans.length;
     progress({ part: 'plans', done, total: Math.max(total, done) });
   }
-  return rechecks;
 }
 
-async function checkDocuments(
-  { store, reader, counts, confirm, progress }: Run,
+async function* flagDocuments(
+  { store, reader, counts, progress }: Run,
   query: Query,
-): Promise<Unfinished> {
-  const rechecks = confirm<Flagged>(reader, (some) => recheckSurplus(store, reader, some));
+): AsyncGenerator<Flagged> {
   for await (const { documents, total } of reader.scan(query, [planField])) {
-    for (const flagged of await findMisplaced(store, documents)) await rechecks.add(flagged);
+    yield* await findMisplaced(store, documents);
     counts.documents += documents.length;
     progress({ part: 'documents', done: counts.documents, total });
   }
-  return rechecks;
 }
 
-async function checkOrphans({ store, reader, confirm, progress }: Run): Promise<Unfinished> {
-  const rechecks = confirm<Flagged>(reader, (some) => recheckOrphans(store, reader, some));
+async function* flagOrphans({ reader, progress }: Run): AsyncGenerator<Flagged> {
   let done = 0;
   for await (const { documents, total } of reader.scan(orphans(), [planField])) {
-    for (const document of documents) await rechecks.add(toFlagged(document));
+    yield* documents.map(toFlagged);
     done += documents.length;
     progress({ part: 'orphans', done, total });
   }
-  return rechecks;
 }
 
-async function checkRevisions({ store, search, counts, confirm, progress }: Run): Promise<Unfinished> {
-  const reader = await openIndexReader(search, search.names.history);
-  const rechecks = confirm<DueRevision>(reader, (some) => recheckUnkept(store, reader, some));
+async function* flagRevisions({ store, reader, counts, progress }: Run): AsyncGenerator<DueRevision> {
   const head = await readHead(store);
   const total = await countChanges(store);
   for (let after = '0', done = 0; ; ) {
     const page = await readKept(store, after, head);
     if (page === undefined) break;
     after = page.reached;
-    for (const flagged of await findUnkept(reader, page.revisions)) await rechecks.add(flagged);
+    yield* await findUnkept(reader, page.revisions);
     counts.revisions += page.revisions.length;
     done += page.entries;
     progress({ part: 'revisions', done, total: Math.max(total, done) });
   }
-  return rechecks;
 }
