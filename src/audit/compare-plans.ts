@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type PlanDocument, planDocuments } from '../es/documents.ts';
 import type { Stored } from '../es/stored-documents.ts';
+import { inGroups } from '../groups.ts';
 import type { Store } from '../store/connection.ts';
 import { type PlanState, readPlanStates } from '../store/indexing/audit.ts';
 import { readManyIndexing } from '../store/reads.ts';
@@ -20,27 +21,23 @@ export async function comparePlans(
   reader: IndexReader,
   states: readonly PlanState[],
 ): Promise<RecheckResult<string>[]> {
-  const findings = new Map<PlanState, Finding[]>();
-  for (const batch of batches(states.filter(({ state }) => state === 'searchable'))) {
-    const found = await reader.read(batch.map(({ state, document }) => toPlace(state, document)));
-    for (const [i, { state, document }] of batch.entries()) {
-      const finding = toFinding(state, document, found[i]);
-      if (finding === undefined) continue;
-      const others = findings.get(state);
-      if (others === undefined) findings.set(state, [finding]);
-      else others.push(finding);
-    }
+  const expected = states
+    .filter(({ state }) => state === 'searchable')
+    .flatMap((state) => planDocuments(state).map((document) => ({ state, document })));
+  const findings: Finding[] = [];
+  for (const batch of inGroups(expected, batchDocuments)) {
+    const found = await reader.read(
+      batch.map(({ state, document }) => ({ id: document.id, routing: state.plan })),
+    );
+    findings.push(...batch.flatMap(({ state, document }, i) => toFinding(state, document, found[i]) ?? []));
   }
-  const flagged = [...findings];
-  const now = await readManyIndexing(
-    store,
-    flagged.map(([{ plan }]) => plan),
-  );
-  return flagged.flatMap(([{ plan, revision }, found]) => {
+  const byPlan = Map.groupBy(findings, ({ plan }) => plan);
+  const now = await readManyIndexing(store, [...byPlan.keys()]);
+  return states.flatMap(({ plan, revision }) => {
+    const found = byPlan.get(plan);
     const { state, committed } = now.get(plan) ?? {};
-    return state === 'searchable' && committed === Number(revision)
-      ? [{ flagged: plan, findings: found }]
-      : [];
+    const isUnchanged = state === 'searchable' && committed === Number(revision);
+    return found !== undefined && isUnchanged ? [{ flagged: plan, findings: found }] : [];
   });
 }
 
@@ -55,24 +52,6 @@ export async function* comparePlansAgain(
     yield* await comparePlans(store, reader, states);
     from += states.length;
   }
-}
-
-interface Expected {
-  readonly state: PlanState;
-  readonly document: PlanDocument;
-}
-
-function* batches(states: readonly PlanState[]): Generator<Expected[]> {
-  let batch: Expected[] = [];
-  for (const state of states) {
-    for (const document of planDocuments(state)) {
-      batch.push({ state, document });
-      if (batch.length < batchDocuments) continue;
-      yield batch;
-      batch = [];
-    }
-  }
-  if (batch.length > 0) yield batch;
 }
 
 function toFinding(state: PlanState, document: PlanDocument, found: Stored | undefined): Finding | undefined {
@@ -98,8 +77,4 @@ function findKind(
   if (found.version > Number(revision)) return 'ahead';
   // A document that another plan routes to the same shard may be in its place.
   return found.routing === plan && isDeepStrictEqual(found.source, document.source) ? undefined : 'differs';
-}
-
-function toPlace({ plan }: PlanState, { id }: PlanDocument) {
-  return { id, routing: plan };
 }
