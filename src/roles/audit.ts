@@ -1,8 +1,7 @@
 import { parseArgs } from 'node:util';
 import { Repair, untilRepaired } from '../audit/audit-repair.ts';
-import { type AuditProgress, compare } from '../audit/compare.ts';
+import { type AuditOptions, compare } from '../audit/compare.ts';
 import { compareLive } from '../audit/compare-live.ts';
-import type { Counts, Finding } from '../audit/finding.ts';
 import { findMisplacedIndices } from '../audit/placement.ts';
 import type { Engines } from '../engines.ts';
 import { readHorizon } from '../store/indexing/audit.ts';
@@ -72,7 +71,9 @@ async function run(
   let failedBefore: number | undefined;
   for (let before = Number.POSITIVE_INFINITY; ; ) {
     const repair = new Repair(await readHorizon(deps.store));
-    const { index, counts } = await compareOnce(deps, options, signal, {
+    const { index, counts } = await compareOnce(deps, options.index, {
+      history: options.history,
+      signal,
       onFinding(finding, index) {
         repair.add(finding, index);
         return report.finding(finding);
@@ -105,18 +106,7 @@ async function run(
   }
 }
 
-interface Listeners {
-  onFinding(finding: Finding, index: string): Promise<void>;
-  onProgress(progress: AuditProgress): void;
-}
-
-async function compareOnce(
-  deps: Engines,
-  { index, history }: Options,
-  signal: AbortSignal,
-  report: Listeners,
-): Promise<{ readonly index: string; readonly counts: Counts }> {
-  const options = { ...report, history, signal };
+async function compareOnce(deps: Engines, index: string | undefined, options: Omit<AuditOptions, 'index'>) {
   if (index === undefined) return compareLive(deps, options);
   return { index, counts: await compare(deps, { ...options, index }) };
 }
