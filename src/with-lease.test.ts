@@ -1,22 +1,17 @@
 import { expect, test } from 'bun:test';
-import { createLogger } from './log.ts';
-import { runRounds } from './with-lease.ts';
+import { askSeldom, keepLease, releaseLease } from './with-lease.ts';
 
-test('short rounds do not renew the lease each time, and the last one releases it', async () => {
+test('short rounds do not renew the lease each time, but its release is sent at once', async () => {
   const taken: number[] = [];
-  const stop = new AbortController();
-  let rounds = 0;
-  const lease = {
-    ...{ leaseMs: 60_000, everyMs: 1, name: 'test', logger: createLogger('test', 'silent') },
-    async take(ms: number) {
+  const { signal } = new AbortController();
+  const lease = askSeldom({
+    leaseMs: 60_000,
+    async take(ms) {
       taken.push(ms);
       return true;
     },
-  };
-  await runRounds(lease, stop.signal, async () => {
-    rounds += 1;
-    if (rounds === 5) stop.abort();
   });
-  expect(rounds).toBe(5);
+  for (let round = 0; round < 5; round++) expect(await keepLease(lease, signal, async () => {})).toBe(true);
+  await releaseLease(lease);
   expect(taken).toEqual([60_000, 1]);
 });

@@ -1,7 +1,3 @@
-import { untilNext } from './delay.ts';
-import { toReason } from './error-reason.ts';
-import type { Logger } from './log.ts';
-
 /** A lease that one process at a time holds. */
 export interface Lease {
   /** Takes or renews the lease for `ms`. Returns false if another process has it. */
@@ -68,7 +64,7 @@ export async function withLease(
 }
 
 /** Returns a lease that asks at most every third of its duration, because each renewal writes to disk. */
-function askSeldom({ take, leaseMs }: Lease): Lease {
+export function askSeldom({ take, leaseMs }: Lease): Lease {
   let isHeld = false;
   let askedMs = Number.NEGATIVE_INFINITY;
   return {
@@ -81,36 +77,4 @@ function askSeldom({ take, leaseMs }: Lease): Lease {
       return isHeld;
     },
   };
-}
-
-/**
- * Calls `round` every `everyMs` while this process has the lease. Logs errors and continues. Runs until `signal` is
- * aborted, then releases the lease.
- */
-export async function runRounds(
-  {
-    logger,
-    name,
-    everyMs,
-    ...rest
-  }: Lease & {
-    readonly logger: Logger;
-    readonly name: string;
-    readonly everyMs: number;
-  },
-  signal: AbortSignal,
-  round: () => Promise<void>,
-): Promise<void> {
-  const lease = askSeldom(rest);
-  while (!signal.aborted) {
-    await untilNext(everyMs, signal);
-    if (signal.aborted) break;
-    try {
-      await keepLease(lease, signal, round);
-    } catch (error) {
-      const reason = toReason(error);
-      logger.warn({ lease: name, reason }, 'round failed, retrying');
-    }
-  }
-  await releaseLease(lease);
 }

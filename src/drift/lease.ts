@@ -1,8 +1,10 @@
+import { untilNext } from '../delay.ts';
+import { toReason } from '../error-reason.ts';
 import { failpoint } from '../failpoint.ts';
 import type { Logger } from '../log.ts';
 import type { Store } from '../store/connection.ts';
 import { takeLease } from '../store/indexing/changes.ts';
-import { runRounds } from '../with-lease.ts';
+import { askSeldom, keepLease, releaseLease } from '../with-lease.ts';
 
 /** A process that may hold a lease. */
 export interface Holder {
@@ -14,13 +16,26 @@ export interface Holder {
   readonly logger: Logger;
 }
 
-/** Calls `round` every `everyMs` while this process holds the lease, until the signal is aborted. */
-export function runUnderLease(
+/**
+ * Calls `round` every `everyMs` while this process holds the lease. Logs errors and continues. Runs until `signal` is
+ * aborted, then releases the lease.
+ */
+export async function runUnderLease(
   { store, name, leaseMs, logger }: Holder,
   { lease, everyMs }: { readonly lease: string; readonly everyMs: number },
   signal: AbortSignal,
   round: () => Promise<void>,
 ): Promise<void> {
   const take = (ms: number) => failpoint('drift.lease', () => takeLease(store, lease, name, ms));
-  return runRounds({ take, leaseMs, logger, name: lease, everyMs }, signal, round);
+  const seldom = askSeldom({ take, leaseMs });
+  while (!signal.aborted) {
+    await untilNext(everyMs, signal);
+    if (signal.aborted) break;
+    try {
+      await keepLease(seldom, signal, round);
+    } catch (error) {
+      logger.warn({ lease, reason: toReason(error) }, 'round failed, retrying');
+    }
+  }
+  await releaseLease(seldom);
 }
