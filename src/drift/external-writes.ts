@@ -48,8 +48,7 @@ export async function findExternalWrites(
 ): Promise<ExternalWrites> {
   const { store, search } = deps;
   const { uuid, checkpoints } = await failpoint('antiEntropy.written', () => readCheckpoints(search, index));
-  const { byShard } = await failpoint('antiEntropy.positions', () => readPositions(store, uuid));
-  const positions = new Map(byShard);
+  const positions = await failpoint('antiEntropy.positions', () => readPositions(store, uuid));
   const isNew = checkpoints.some(({ shard, sequence }) => sequence > (positions.get(shard) ?? -1));
   // All writes up to the checkpoints are complete: make them visible.
   if (isNew) await failpoint('antiEntropy.refresh', () => refresh(search, index));
@@ -71,9 +70,7 @@ export async function findExternalWrites(
       remaining -= upTo - after;
       after = upTo;
       positions.set(shard, after);
-      await failpoint('antiEntropy.positions', () =>
-        writePositions(store, { index: uuid, byShard: positions }),
-      );
+      await failpoint('antiEntropy.positions', () => writePositions(store, uuid, positions));
     }
     behind += Math.max(sequence - after, 0);
   }

@@ -62,11 +62,11 @@ test('finds the plans of some buckets', async () => {
 
 test('stores positions separately for each index, and for stores with different prefixes', async () => {
   const other = { ...store, names: new Names('other') };
-  const positions = { index: 'one', byShard: new Map([[0, -1]]) };
-  await writePositions(other, positions);
+  const positions = new Map([[0, -1]]);
+  await writePositions(other, 'one', positions);
   expect(await readPositions(other, 'one')).toEqual(positions);
-  expect((await readPositions(other, 'another')).byShard.size).toBe(0);
-  expect((await readPositions(store, 'one')).byShard.size).toBe(0);
+  expect((await readPositions(other, 'another')).size).toBe(0);
+  expect((await readPositions(store, 'one')).size).toBe(0);
 });
 
 test('adds up repairs and keeps the result of shards that were not compared', async () => {

@@ -38,27 +38,19 @@ export async function readSums(store: Store, maxPending: number): Promise<Sums |
   return { live: live || undefined, byBucket, moving: new Set(moving.map(Number)) };
 }
 
-/** How far the writes to an index have been checked. */
-interface Positions {
-  /** The UUID of the index. */
-  readonly index: string;
-  /** By shard: the highest sequence number that has been checked. */
-  readonly byShard: ReadonlyMap<number, number>;
+/** How far the writes to an index have been checked: by shard, the highest sequence number. */
+type Positions = Map<number, number>;
+
+/** Reads the positions in the index with this UUID. */
+export async function readPositions(store: Store, uuid: string): Promise<Positions> {
+  const { index, ...positions } = await store.redis.hgetall(store.names.key('positions'));
+  const entries = index === uuid ? Object.entries(positions) : [];
+  return new Map(entries.map(([shard, position]) => [Number(shard), Number(position)]));
 }
 
-/** Reads how far the writes to the index with this UUID have been checked. */
-export async function readPositions(store: Store, index: string): Promise<Positions> {
-  const { index: known, ...positions } = await store.redis.hgetall(store.names.key('positions'));
-  const entries = known === index ? Object.entries(positions) : [];
-  return {
-    index,
-    byShard: new Map(entries.map(([shard, position]) => [Number(shard), Number(position)])),
-  };
-}
-
-/** Stores how far the writes have been checked, and removes the positions of any other index. */
-export async function writePositions(store: Store, { index, byShard }: Positions): Promise<void> {
-  await setNotes(store, 'positions', { ...Object.fromEntries(byShard), index }, true);
+/** Stores the positions in the index with this UUID, and removes those of any other index. */
+export async function writePositions(store: Store, uuid: string, positions: Positions): Promise<void> {
+  await setNotes(store, 'positions', { ...Object.fromEntries(positions), index: uuid }, true);
 }
 
 /** The result of the last run of anti-entropy. */
