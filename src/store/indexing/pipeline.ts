@@ -63,13 +63,9 @@ export function lossesIn(store: Store) {
     async note(queue: string): Promise<void> {
       await call(store, 'note_loss', queue);
     },
-    read: () => readLosses(store),
+    /** Returns when the messages of each queue were last lost, in ms. Use these values only for comparison. */
+    read: (): Promise<Readonly<Record<string, string>>> => store.redis.hgetall(store.names.key('losses')),
   };
-}
-
-/** Returns when the messages of each queue were last lost, in ms. Use these values only for comparison. */
-async function readLosses(store: Store): Promise<Readonly<Record<string, string>>> {
-  return store.redis.hgetall(store.names.key('losses'));
 }
 
 /** Reads the state of the pipeline at one moment. Throws `Failure('unavailable')`. */

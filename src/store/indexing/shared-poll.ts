@@ -38,22 +38,12 @@ export class SharedPoll {
     const endsMs = performance.now() + timeoutMs;
     const [first] = await this.#read([key]);
     if (first === undefined) throw new Error('a key was not read');
-    if (isDone(first)) return first;
-    return this.#wait(key, first, isDone, endsMs - performance.now(), signals);
-  }
-
-  async #wait(
-    key: string,
-    first: number,
-    isDone: (value: number) => boolean,
-    timeoutMs: number,
-    signals: readonly AbortSignal[],
-  ): Promise<number> {
-    if (timeoutMs <= 0 || signals.some(({ aborted }) => aborted)) return first;
+    const leftMs = endsMs - performance.now();
+    if (isDone(first) || leftMs <= 0 || signals.some(({ aborted }) => aborted)) return first;
     const { promise, resolve, reject } = Promise.withResolvers<number>();
     const waiter: Waiter = { isDone, resolve, reject, last: first };
     const stopWaiting = () => resolve(waiter.last);
-    const timer = setTimeout(stopWaiting, timeoutMs);
+    const timer = setTimeout(stopWaiting, leftMs);
     for (const signal of signals) signal.addEventListener('abort', stopWaiting, { once: true });
     this.#add(key, waiter);
     try {
