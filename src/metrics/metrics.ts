@@ -11,13 +11,6 @@ export interface SnapshotGauge<Snapshot> {
   of(snapshot: Snapshot): Reading;
 }
 
-/** Metrics that are read together. */
-interface Group {
-  readonly metrics: readonly Metric[];
-  /** Returns the samples of each metric, in their order. */
-  read(): Promise<readonly (readonly Sample[])[]>;
-}
-
 const namePattern = /^[a-z][a-z0-9_]*$/;
 
 /**
@@ -25,7 +18,8 @@ const namePattern = /^[a-z][a-z0-9_]*$/;
  * start, and kept by the code that counts, so that counting is one addition. Gauges are read at every scrape.
  */
 export class Metrics {
-  readonly #groups: Group[] = [];
+  /** Each returns the text of one metric, or of those that are read together. */
+  readonly #readers: (() => Promise<string>)[] = [];
   readonly #names = new Set<string>();
 
   /** @param name must end with `_total` */
@@ -59,12 +53,12 @@ export class Metrics {
 
   /** A gauge that is read at every scrape. */
   gauge(name: string, help: string, read: () => Reading): void {
-    this.#read([{ name, help, type: 'gauge' }], () => Promise.resolve([read()]));
+    this.#add(name, help, 'gauge', { samples: () => toSamples(read()) });
   }
 
   /** A counter whose value is kept elsewhere, read at every scrape. */
   counted(name: string, help: string, read: () => Reading): void {
-    this.#read([{ name, help, type: 'counter' }], () => Promise.resolve([read()]));
+    this.#add(name, help, 'counter', { samples: () => toSamples(read()) });
   }
 
   /**
@@ -75,27 +69,19 @@ export class Metrics {
     read: () => Promise<Snapshot | undefined>,
     gauges: readonly SnapshotGauge<Snapshot>[],
   ): void {
-    this.#read(
-      gauges.map(({ name, help }) => ({ name, help, type: 'gauge' })),
-      async () => {
-        const snapshot = await read();
-        return gauges.map((gauge) => (snapshot === undefined ? undefined : gauge.of(snapshot)));
-      },
-    );
+    for (const { name } of gauges) this.#reserve(name);
+    this.#readers.push(async () => {
+      const snapshot = await read();
+      const texts = gauges.map(({ name, help, of }) =>
+        toText({ name, help, type: 'gauge' }, snapshot === undefined ? [] : toSamples(of(snapshot))),
+      );
+      return texts.join('');
+    });
   }
 
   /** Returns all metrics as text. Metrics without a sample are listed too, so that all names are visible. */
   async text(): Promise<string> {
-    const read = await Promise.all(
-      this.#groups.map(async ({ metrics, read }) => {
-        const samples = await read();
-        return metrics.flatMap((metric, index) => {
-          const names = [metric.name, formerNames[metric.name] ?? []].flat();
-          return names.map((name) => toText({ ...metric, name }, samples[index] ?? []));
-        });
-      }),
-    );
-    return read.flat().join('');
+    return (await Promise.all(this.#readers.map((read) => read()))).join('');
   }
 
   #add<Instrument extends { samples(): Sample[] }>(
@@ -104,20 +90,14 @@ export class Metrics {
     type: Metric['type'],
     instrument: Instrument,
   ): Instrument {
-    this.#group([{ name, help, type }], async () => [instrument.samples()]);
+    this.#reserve(name);
+    this.#readers.push(async () => toText({ name, help, type }, instrument.samples()));
     return instrument;
   }
 
-  #read(metrics: readonly Metric[], read: () => Promise<Reading[]>): void {
-    this.#group(metrics, async () => (await read()).map(toSamples));
-  }
-
-  #group(metrics: readonly Metric[], read: Group['read']): void {
-    for (const { name } of metrics) {
-      if (!namePattern.test(name) || this.#names.has(name)) throw new Error(`not a new metric: ${name}`);
-      this.#names.add(name);
-    }
-    this.#groups.push({ metrics, read });
+  #reserve(name: string): void {
+    if (!namePattern.test(name) || this.#names.has(name)) throw new Error(`not a new metric: ${name}`);
+    this.#names.add(name);
   }
 }
 
@@ -127,7 +107,13 @@ function toSamples(reading: Reading): Sample[] {
   return reading.map(([labels, value]) => ({ labels, value }));
 }
 
-function toText({ name, help, type }: Metric, samples: readonly Sample[]): string {
+/** Returns the text of a metric, and repeats it under its former name, if it has one. */
+function toText(metric: Metric, samples: readonly Sample[]): string {
+  const names = [metric.name, formerNames[metric.name] ?? []].flat();
+  return names.map((name) => metricText({ ...metric, name }, samples)).join('');
+}
+
+function metricText({ name, help, type }: Metric, samples: readonly Sample[]): string {
   const lines = samples.map(({ suffix = '', labels, value }) => {
     return `${name}${suffix}${labelsText(labels)} ${numberText(value)}\n`;
   });

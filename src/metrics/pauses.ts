@@ -1,10 +1,7 @@
 import type { Metrics } from './metrics.ts';
 
 /** Measures the pauses of the parts of a process. */
-export interface PauseMeter {
-  /** Registers a part, so that it is reported before its first pause. */
-  part(name: string): PartMeter;
-}
+export type PauseMeter = ReturnType<typeof measurePauses>;
 
 /** Measures the pauses of one part. */
 export interface PartMeter {
@@ -20,7 +17,7 @@ interface Part {
   sinceMs: number | undefined;
 }
 
-export function measurePauses(metrics: Metrics): PauseMeter {
+export function measurePauses(metrics: Metrics) {
   const parts = new Map<string, Part>();
   const each = (of: (part: Part) => number) => () =>
     [...parts].map(([part, state]) => [{ part }, of(state)] as const);
@@ -42,7 +39,8 @@ export function measurePauses(metrics: Metrics): PauseMeter {
     each((part) => pausedMs(part) / 1_000),
   );
   return {
-    part(name) {
+    /** Registers a part, so that it is reported before its first pause. */
+    part(name: string): PartMeter {
       const part = parts.get(name) ?? { pauses: 0, pausedMs: 0, sinceMs: undefined };
       parts.set(name, part);
       return {
