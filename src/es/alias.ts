@@ -1,4 +1,3 @@
-import { errors } from '@elastic/elasticsearch';
 import type { Search } from './client.ts';
 
 /**
@@ -29,9 +28,5 @@ export async function dropNext(search: Search, live: string, next: string): Prom
 
 /** Removes a generation, if it exists. */
 export async function dropGeneration(search: Search, index: string): Promise<void> {
-  try {
-    await search.indices.delete({ index });
-  } catch (error) {
-    if (!(error instanceof errors.ResponseError && error.statusCode === 404)) throw error;
-  }
+  await search.indices.delete({ index }, { ignore: [404] });
 }

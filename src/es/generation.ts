@@ -1,9 +1,9 @@
 import { sharedFormat } from '../format.ts';
 import type { IndexSettings, Search } from './client.ts';
-import { ensureIndex } from './ensure.ts';
 import { joinField, mapping } from './generated/mapping.ts';
 import { tree } from './generated/tree.ts';
 import { orIndexNotFound } from './index-not-found.ts';
+import { ensureIndex } from './indices.ts';
 import { premiumMapping } from './premium-fields.ts';
 
 /** Sorts names as people expect: without regard to case and accents. */

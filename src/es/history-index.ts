@@ -2,7 +2,7 @@ import { errors } from '@elastic/elasticsearch';
 import { sharedFormat } from '../format.ts';
 import type { BulkStep } from './bulk.ts';
 import type { Search } from './client.ts';
-import { ensureIndex } from './ensure.ts';
+import { ensureIndex } from './indices.ts';
 import { type Page, type PageBounds, readPage } from './pages.ts';
 import { refresh } from './refresh.ts';
 import { mapSearchErrors, orUnavailable } from './search-errors.ts';

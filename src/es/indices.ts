@@ -1,4 +1,4 @@
-import { errors } from '@elastic/elasticsearch';
+import { errors, type estypes } from '@elastic/elasticsearch';
 import type { Search } from './client.ts';
 
 /** An index with a name of this store, or another one that has the alias. */
@@ -69,6 +69,17 @@ export function listForeign(
   return [...indices].flatMap(([name, { store }]) =>
     store === undefined || store === id ? [] : [[name, store] as const],
   );
+}
+
+/** Creates an index, unless it exists. */
+export async function ensureIndex(search: Search, request: estypes.IndicesCreateRequest): Promise<void> {
+  try {
+    await search.indices.create(request);
+  } catch (error) {
+    const exists =
+      error instanceof errors.ResponseError && error.message.includes('resource_already_exists_exception');
+    if (!exists) throw error;
+  }
 }
 
 /**
