@@ -3,7 +3,7 @@ import { sharedFormat } from '../format.ts';
 import type { BulkStep } from './bulk.ts';
 import type { Search } from './client.ts';
 import { ensureIndex } from './indices.ts';
-import { type Page, type PageBounds, readPage } from './pages.ts';
+import { type Page, type PageBounds, readHits } from './pages.ts';
 import { refresh } from './refresh.ts';
 import { mapSearchErrors, orUnavailable } from './search-errors.ts';
 
@@ -118,7 +118,7 @@ export async function findRevisions(
 ): Promise<Page<HistorySummary>> {
   const refreshed = refreshHistory(search);
   await (current ? refreshed : Promise.race([refreshed.catch(() => {}), Bun.sleep(maxRefreshMs)]));
-  return readPage<HistorySummary>(search, bounds, {
+  const { items, more } = await readHits<HistorySummary>(search, bounds, {
     index: search.names.history,
     query: {
       bool: {
@@ -134,6 +134,7 @@ export async function findRevisions(
     ...(before !== undefined && { search_after: [before] }),
     _source_excludes: ['body'],
   });
+  return { items: items.flatMap(({ _source }) => _source ?? []), more };
 }
 
 /** The newest revision of a plan. */

@@ -59,7 +59,7 @@ async function readChangedFields(search: Search): Promise<readonly string[]> {
 }
 
 /** Returns the fields that have another type in these mappings than in those of this version. */
-export function findChanged(live: Fields, own: Fields = properties, scope = ''): string[] {
+function findChanged(live: Fields, own: Fields = properties, scope = ''): string[] {
   return Object.entries(own).flatMap(([name, field]) => {
     const found = live[name];
     if (found === undefined) return [];

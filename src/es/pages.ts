@@ -69,13 +69,3 @@ export async function readHits<Source>(
     aggregations: answer.aggregations,
   };
 }
-
-/** Like `readHits`, but returns only the documents. */
-export async function readPage<Source>(
-  search: Search,
-  bounds: PageBounds,
-  request: SearchRequest,
-): Promise<Page<Source>> {
-  const { items, more } = await readHits<Source>(search, bounds, request);
-  return { items: items.flatMap(({ _source }) => (_source === undefined ? [] : [_source])), more };
-}
