@@ -115,21 +115,16 @@ function findDeath(
 
 /** Returns the changes in a message; none if it is unreadable. */
 function readChanges(content: Buffer): readonly Announcement[] {
-  const text = decode(content);
-  const changes = readAnnouncements(text === undefined ? undefined : parse(text));
-  return typeof changes === 'string' ? [] : changes;
+  try {
+    const changes = readAnnouncements(JSON.parse(utf8.decode(content)));
+    return typeof changes === 'string' ? [] : changes;
+  } catch {
+    return [];
+  }
 }
 
 function readIds({ plan, revision }: Announcement): { readonly plan?: string; readonly revision?: string } {
   return { ...(plan !== undefined && { plan }), ...(revision !== '0' && { revision }) };
-}
-
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
