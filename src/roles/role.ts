@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import type { RoleState } from '../health.ts';
 import type { Logger } from '../log.ts';
 import type { Metrics } from '../metrics/metrics.ts';
@@ -24,8 +25,5 @@ export function reportReady(logger: Logger, port: number): void {
 
 /** Resolves when `signal` is aborted. */
 export async function untilAborted(signal: AbortSignal): Promise<void> {
-  if (signal.aborted) return;
-  const { promise, resolve } = Promise.withResolvers<void>();
-  signal.addEventListener('abort', () => resolve(), { once: true });
-  await promise;
+  if (!signal.aborted) await once(signal, 'abort');
 }
