@@ -143,8 +143,6 @@ function explain(error: unknown): string {
   if (error instanceof errors.JWTClaimValidationFailed) return explainClaim(error);
   if (error instanceof errors.JWKSNoMatchingKey)
     return 'The token is signed with a key that the issuer does not publish.';
-  if (error instanceof errors.JWKSMultipleMatchingKeys)
-    return 'The token has no key id (`kid`), and the issuer has several keys.';
   if (error instanceof errors.JWSSignatureVerificationFailed)
     return "The token's signature does not match the issuer's key.";
   if (error instanceof errors.JOSEAlgNotAllowed)
