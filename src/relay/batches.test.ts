@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { groupBatches } from './batches.ts';
+import { groupBatches } from './relay.ts';
 
 const ofSizes = (...sizes: number[]) => sizes.map((size) => ({ org: 'a', size }));
 const group = (sizes: readonly number[], pending = 0) =>

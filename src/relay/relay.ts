@@ -1,6 +1,8 @@
 import { logEntry } from '../consumers/entries.ts';
 import type { Announcement } from '../consumers/generated/messages.ts';
+import { maxBatchChanges } from '../consumers/queues/announcements.ts';
 import { announce, type Broker } from '../consumers/queues/broker.ts';
+import { type Lane, maxQuickBytes } from '../consumers/queues/topology.ts';
 import { type StallDeps, StallReporter } from '../consumers/stall-reporter.ts';
 import { checkEveryMs, delay } from '../delay.ts';
 import { toReason } from '../error-reason.ts';
@@ -19,7 +21,6 @@ import {
   trim,
 } from '../store/indexing/changes.ts';
 import { recordSpans } from '../tracing/trace.ts';
-import { type Batch, groupBatches } from './batches.ts';
 
 /*
  * The relay reads changes from the stream in Redis and announces each in RabbitMQ, at least once.
@@ -41,6 +42,16 @@ const gatherMs = 40;
 const blockMs = 1_000;
 const retireAfterMs = 3_600_000;
 const maxBackoffMs = 2_000;
+/** Maximum number of pending plans with which an organisation may use the quick lane. */
+const maxQuickPending = 1_000;
+/** Maximum total size of the bodies of the plans in one message. A larger plan gets a message of its own. */
+const maxBatchBytes = 1_048_576;
+
+/** The changes in one message, at least one. */
+interface Batch {
+  readonly lane: Lane;
+  readonly changes: readonly Change[];
+}
 
 /** Dependencies of the relay. */
 export interface RelayDeps extends StallDeps {
@@ -116,7 +127,7 @@ async function announceAll(
   const backlogs = await failpoint('relay.backlogs', () => readBacklogs(store, orgs));
   const failed: Change[] = [];
   const errors: unknown[] = [];
-  const announceBatch = async ({ lane, changes: batch }: Batch<Change>) => {
+  const announceBatch = async ({ lane, changes: batch }: Batch) => {
     try {
       await failpoint('relay.announce', () => announce(broker, batch.map(toAnnouncement), lane));
       recordSpans('announce', batch, publishedMs);
@@ -134,6 +145,36 @@ async function announceAll(
   };
   await Promise.all(groupBatches(changes, backlogs).map(announceBatch));
   return { failed, error: errors[0] };
+}
+
+/**
+ * Groups changes by lane, and splits each lane into messages within their limits. Keeps the order of a lane. Large plans,
+ * and those of an organisation with a backlog, use the bulk lane, so that they do not delay others.
+ *
+ * @param backlogs organisation → number of pending plans
+ */
+export function groupBatches(changes: readonly Change[], backlogs: ReadonlyMap<string, number>): Batch[] {
+  const toLane = ({ org, size }: Change) =>
+    size > maxQuickBytes || (backlogs.get(org) ?? 0) > maxQuickPending ? 'bulk' : 'quick';
+  return [...Map.groupBy(changes, toLane)].flatMap(([lane, ofLane]) =>
+    split(ofLane).map((batch) => ({ lane, changes: batch })),
+  );
+}
+
+function split(changes: readonly Change[]): Change[][] {
+  const batches: Change[][] = [];
+  let batch: Change[] = [];
+  let bytes = 0;
+  for (const change of changes) {
+    bytes += change.size;
+    if (batch.length === 0 || batch.length >= maxBatchChanges || bytes > maxBatchBytes) {
+      batch = [];
+      batches.push(batch);
+      bytes = change.size;
+    }
+    batch.push(change);
+  }
+  return batches;
 }
 
 function toAnnouncement({ plan, revision, trace, waits }: Change): Announcement {
