@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { HeldMessage } from './held-message.ts';
+import { HeldMessage } from './subscribe.ts';
 
 /** Returns a message with `parts` changes, and the calls that it makes to the broker and the session. */
 function hold(parts: number) {

@@ -1,7 +1,10 @@
 import type { PublicationOptions } from 'rascal';
 import { failpoint } from '../../failpoint.ts';
 import type { ProjectionMeter } from '../../metrics/projection.ts';
+import type { Store } from '../../store/connection.ts';
+import { requestRepairs } from '../../store/indexing/repair.ts';
 import type { Delivery } from '../batch-buffer.ts';
+import type { Announcement } from '../generated/messages.ts';
 import { digest, type MessageData } from './announcements.ts';
 import type { Broker } from './broker.ts';
 import { ownHeaders, type RetryInfo, readRetryInfo, retryInfoHeader } from './retry-info.ts';
@@ -23,7 +26,7 @@ const retryDelayMs = 1_000;
 const maxReasonBytes = 2_000;
 
 /** A message to forward and then acknowledge. */
-export interface Held extends Pick<Delivery, 'ack' | 'lost'> {
+interface Held extends Pick<Delivery, 'ack' | 'lost'> {
   readonly message: MessageData;
 }
 
@@ -45,6 +48,19 @@ export function deadLetter(broker: Broker, held: Held, reason: string): Promise<
   return forward(broker, deadQueue, held, nextAttempt(held.message, reason));
 }
 
+/** Requests repairs of the plans in a message, and acknowledges it: then consumers claim the plans. */
+export function leaveToClaims(
+  store: Store,
+  held: Pick<Held, 'ack' | 'lost'>,
+  changes: readonly Announcement[],
+): Promise<void> {
+  const plans = changes.flatMap(({ plan }) => plan ?? []);
+  return untilSent(held, async () => {
+    await failpoint('consumer.giveUp', () => requestRepairs(store, plans));
+    held.ack();
+  });
+}
+
 function forward(broker: Broker, publication: string, held: Held, retryInfo: RetryInfo): Promise<void> {
   const { content, properties } = held.message;
   const { contentType, messageId = digest(content), headers } = properties;
@@ -60,7 +76,7 @@ function forward(broker: Broker, publication: string, held: Held, retryInfo: Ret
 }
 
 /** Retries `send` until it succeeds, or the broker has taken the message back. */
-export async function untilSent({ lost }: Pick<Held, 'lost'>, send: () => Promise<void>): Promise<void> {
+async function untilSent({ lost }: Pick<Held, 'lost'>, send: () => Promise<void>): Promise<void> {
   while (!lost()) {
     try {
       return await send();

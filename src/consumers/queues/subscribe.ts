@@ -1,19 +1,15 @@
 import type { AckOrNack, Message, Subscription } from 'rascal';
 import { delay } from '../../delay.ts';
 import { toReason } from '../../error-reason.ts';
-import { failpoint } from '../../failpoint.ts';
 import type { Logger } from '../../log.ts';
 import type { ProjectionMeter } from '../../metrics/projection.ts';
 import { backoffMs } from '../../retry.ts';
 import type { Store } from '../../store/connection.ts';
-import { requestRepairs } from '../../store/indexing/repair.ts';
-import type { BatchBuffer } from '../batch-buffer.ts';
-import type { Announcement } from '../generated/messages.ts';
+import type { BatchBuffer, Delivery } from '../batch-buffer.ts';
 import { readAnnouncements, toSingleMessage } from './announcements.ts';
 import type { Broker } from './broker.ts';
-import { HeldMessage } from './held-message.ts';
 import { countDeliveries, isRepeated } from './retry-info.ts';
-import { deadLetter, type Held, retryLater, untilSent } from './retry-later.ts';
+import { deadLetter, leaveToClaims, retryLater } from './retry-later.ts';
 import { type Lane, workQueue } from './topology.ts';
 
 /*
@@ -148,15 +144,52 @@ async function open(deps: SubscribeDeps, buffer: BatchBuffer, queue: string): Pr
   return { lost: lost.promise, subscription };
 }
 
-/** Requests repairs of the plans in a message, and acknowledges it: then consumers claim the plans. */
-function leaveToClaims(
-  store: Store,
-  held: Pick<Held, 'ack' | 'lost'>,
-  changes: readonly Announcement[],
-): Promise<void> {
-  const plans = changes.flatMap(({ plan }) => plan ?? []);
-  return untilSent(held, async () => {
-    await failpoint('consumer.giveUp', () => requestRepairs(store, plans));
-    held.ack();
-  });
+/**
+ * An unacknowledged message, with a part for each of its changes. It is acknowledged when all parts are. If one part is
+ * requeued, the broker redelivers the whole message; processing the other parts twice is harmless.
+ */
+export class HeldMessage {
+  readonly #ackOrNack: AckOrNack;
+  readonly #onEnd: (held: HeldMessage) => void;
+  #unacknowledged: number;
+  #isReturned = false;
+
+  /**
+   * @param parts the number of parts
+   * @param onEnd called once, when the message is acknowledged or requeued
+   */
+  constructor(ackOrNack: AckOrNack, parts: number, onEnd: (held: HeldMessage) => void) {
+    this.#ackOrNack = ackOrNack;
+    this.#unacknowledged = parts;
+    this.#onEnd = onEnd;
+  }
+
+  /** Returns one part of the message. */
+  part(): Pick<Delivery, 'ack' | 'requeue' | 'lost'> {
+    let isAcknowledged = false;
+    return {
+      ack: () => {
+        if (isAcknowledged) return;
+        isAcknowledged = true;
+        this.#ack();
+      },
+      requeue: () => this.requeue('requeued'),
+      lost: () => this.#isReturned,
+    };
+  }
+
+  /** Returns the message to its queue, unless it is acknowledged or requeued already. */
+  requeue(reason: string): void {
+    if (this.#isReturned || this.#unacknowledged === 0) return;
+    this.#isReturned = true;
+    this.#ackOrNack(new Error(reason), { strategy: 'nack', requeue: true });
+    this.#onEnd(this);
+  }
+
+  #ack(): void {
+    this.#unacknowledged -= 1;
+    if (this.#isReturned || this.#unacknowledged > 0) return;
+    this.#ackOrNack();
+    this.#onEnd(this);
+  }
 }
