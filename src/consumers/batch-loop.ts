@@ -5,12 +5,11 @@ import type { ProjectionMeter } from '../metrics/projection.ts';
 import { backoffMs, retry } from '../retry.ts';
 import type { Looks } from '../store/indexing/looks.ts';
 import type { WrittenPlan } from '../store/indexing/projection.ts';
-import { BatchBudget } from './batch-budget.ts';
 import { type BatchBuffer, type DeliveryGroup, isAwaited } from './batch-buffer.ts';
+import { BatchBudget, RefreshSchedule } from './batch-pace.ts';
 import { Retries } from './batch-retries.ts';
 import type { Lane } from './queues/topology.ts';
-import { RefreshSchedule } from './refresh-schedule.ts';
-import type { Written } from './search/write-batch.ts';
+import { refreshAndMark, type WriteDeps, writeBatch } from './search/write-batch.ts';
 import type { StallReporter } from './stall-reporter.ts';
 
 /*
@@ -44,21 +43,8 @@ const maxBulkLaneBytes = 1_048_576;
 /** The quick lane counts as in use for this time after its newest message. */
 const quickLaneMs = 2_000;
 
-/** The steps of a batch. */
-export interface BatchSteps {
-  /**
-   * Writes the plans of the groups in one bulk, and marks rejected ones as failed. Throws if an engine
-   * fails before anything is written.
-   *
-   * @param isRefreshing whether the bulk should also make them visible
-   */
-  write(groups: readonly DeliveryGroup[], maxBytes: number, isRefreshing: boolean): Promise<Written>;
-  /** Marks written entries, after a refresh. Throws `IndexNotFoundError` if they must be written again. */
-  mark(written: readonly WrittenPlan[]): Promise<void>;
-}
-
 /** Dependencies of the loops of a consumer. */
-export interface BatchLoopDeps {
+export interface BatchLoopDeps extends WriteDeps {
   /** Lane → its waiting changes. */
   readonly buffers: Readonly<Record<Lane, BatchBuffer>>;
   /** Lane → reports failures of engines. */
@@ -78,7 +64,6 @@ export interface BatchLoopDeps {
 /** The loop of one lane. */
 export class BatchLoop {
   readonly #deps: BatchLoopDeps;
-  readonly #steps: BatchSteps;
   readonly #lane: Lane;
   readonly #buffer: BatchBuffer;
   readonly #pause: StallReporter;
@@ -103,10 +88,9 @@ export class BatchLoop {
   /** Whether some changes did not fit into the last batch. */
   #hasMore = false;
 
-  constructor(deps: BatchLoopDeps, steps: BatchSteps, lane: Lane, signal: AbortSignal) {
+  constructor(deps: BatchLoopDeps, lane: Lane, signal: AbortSignal) {
     const { batchPlans, batchBytes } = deps;
     this.#deps = deps;
-    this.#steps = steps;
     this.#lane = lane;
     this.#buffer = deps.buffers[lane];
     this.#pause = deps.lanePauses[lane];
@@ -186,7 +170,7 @@ export class BatchLoop {
     const { bytes } = this.#budget.limits;
     const isRefreshing = this.#isRefreshedByBulk(groups);
     const batch = await retry(this.#stall, this.#signal, () =>
-      this.#steps.write(groups, bytes, isRefreshing),
+      writeBatch(this.#deps, groups, bytes, isRefreshing),
     );
     this.#isRefreshed = isRefreshing;
     if (this.#isRefreshed) this.#schedule.begin(startedMs);
@@ -251,7 +235,7 @@ export class BatchLoop {
       if (!this.#isRefreshed) this.#schedule.begin(performance.now());
       this.#isRefreshed = false;
       try {
-        await this.#steps.mark(this.#written);
+        await refreshAndMark(this.#deps, this.#written);
         return true;
       } catch (error) {
         if (error instanceof IndexNotFoundError) return false;

@@ -1,10 +1,14 @@
 import { toReason } from '../../error-reason.ts';
 import { BulkOverloadError, type StepResult, sendBulk } from '../../es/bulk.ts';
+import { refresh } from '../../es/refresh.ts';
 import { failpoint } from '../../failpoint.ts';
-import { failPlan, type PresentRequest, type WrittenPlan } from '../../store/indexing/projection.ts';
+import type { SearchMeter } from '../../metrics/search.ts';
+import { failPlan, mark, targetGenerations, type WrittenPlan } from '../../store/indexing/projection.ts';
 import { recordSpans } from '../../tracing/trace.ts';
-import type { BatchLimits } from '../batch-budget.ts';
+import type { DeliveryGroup } from '../batch-buffer.ts';
+import type { BatchLimits } from '../batch-pace.ts';
 import { logEntry } from '../entries.ts';
+import type { Claims } from './claims.ts';
 import { type BatchDeps, type Prepared, prepare } from './prepare-batch.ts';
 import { rewriteAbove, type VersionConflict } from './version-conflicts.ts';
 
@@ -15,8 +19,14 @@ import { rewriteAbove, type VersionConflict } from './version-conflicts.ts';
 const maxAgeMs = 3_000;
 const maxRepairAgeMs = 60_000;
 
+/** Dependencies of the steps of a batch. */
+export interface WriteDeps extends BatchDeps {
+  readonly searching: SearchMeter;
+  readonly claims: Claims;
+}
+
 /** Result of a batch. Plans that are neither rejected, unfinished nor unread are done. */
-export interface Written {
+interface Written {
   readonly written: readonly WrittenPlan[];
   /** Plan → why its content was rejected. */
   readonly rejected: ReadonlyMap<string, string>;
@@ -42,12 +52,16 @@ export interface Written {
  * of Planbase.
  */
 export async function writeBatch(
-  deps: BatchDeps,
-  requests: readonly PresentRequest[],
+  deps: WriteDeps,
+  groups: readonly DeliveryGroup[],
   maxBytes: number,
   isRefreshing: boolean,
 ): Promise<Written> {
   const readAtMs = performance.now();
+  const requests = groups.map(({ key, mayRepeat, deliveries }) => ({
+    ...{ plan: key, redelivered: mayRepeat },
+    claim: deliveries.at(-1)?.claim,
+  }));
   const { prepared, used, unread } = await prepare(deps, requests, maxBytes);
   // A process that was frozen or slow must not send stale plans.
   const hasRepairs = prepared.some(({ snapshot }) => snapshot.token !== '');
@@ -58,7 +72,53 @@ export async function writeBatch(
   const startedMs = performance.now();
   const results = await failpoint('consumer.bulk', () => sendBulk(deps, steps, isRefreshing));
   recordSpans('search.bulk', plans, startedMs);
-  return { ...(await conclude(deps, prepared, results)), unread, used };
+  const { written, ...others } = await conclude(deps, prepared, results);
+  return { written: report(deps, written, groups, readAtMs), ...others, unread, used };
+}
+
+/**
+ * Steps 4 and 5 of the search projection: refreshes the generations of all plans that are not visible yet, and marks
+ * the plans. Throws `IndexNotFoundError`.
+ */
+export async function refreshAndMark(
+  { store, search, searching, claims }: WriteDeps,
+  written: readonly WrittenPlan[],
+): Promise<void> {
+  const hidden = written.filter(({ isVisible }) => !isVisible);
+  const startedMs = performance.now();
+  for (const index of new Set(hidden.flatMap(targetGenerations))) {
+    await failpoint('consumer.refresh', () => refresh(search, index));
+  }
+  const refreshedMs = performance.now();
+  const results = await failpoint('consumer.mark', () => mark(store, written));
+  recordSpans('search.refresh', hidden, startedMs, refreshedMs);
+  recordSpans('search.mark', written, refreshedMs);
+  searching.recordMarks(results);
+  searching.recordBackfilled(written.filter(({ claim }) => claim !== undefined).length);
+  if (results.includes('repair')) claims.expectRepair();
+}
+
+/** Logs the written plans, and adds when each was delivered and indexed. */
+function report(
+  { logger }: WriteDeps,
+  written: readonly WrittenPlan[],
+  groups: readonly DeliveryGroup[],
+  readAtMs: number,
+): WrittenPlan[] {
+  const indexedMs = performance.now();
+  const byPlan = new Map(groups.map(({ key, deliveries }) => [key, deliveries]));
+  const entries = written.map(({ plan, revision, trace }) => {
+    const traces = byPlan.get(plan)?.map((delivery) => delivery.trace);
+    return logEntry(plan, revision, trace, traces);
+  });
+  if (entries.length > 0) logger.info({ entries }, 'plans indexed');
+  return written.map((snapshot) => {
+    const deliveries = byPlan.get(snapshot.plan) ?? [];
+    const own = deliveries.find(({ revision }) => revision === snapshot.revision) ?? deliveries[0];
+    const deliveredMs = own?.deliveredMs ?? indexedMs;
+    recordSpans('search.deliver', [snapshot], Math.min(deliveredMs, readAtMs), readAtMs);
+    return { ...snapshot, timings: { deliveredMs, indexedMs } };
+  });
 }
 
 /**
