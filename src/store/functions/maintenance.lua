@@ -1,20 +1,4 @@
--- Tasks of the relay and the sweeper: acknowledging and trimming the stream, and removing old data.
-
--- ARGV: group, milliseconds since the announcement, then revision and plan of each change. Acknowledges the changes, and
--- stores the time in plans that still have their revisions.
-function api.announced(_, args)
-  local group, at_ms = args[1], math.floor(now_us() / 1000) - args[2]
-  local ids = {}
-  for i = 3, #args, 2 do
-    local revision, key = args[i], plan_key(args[i + 1])
-    ids[#ids + 1] = revision .. '-0'
-    local present = redis.call('HMGET', key, 'revision', 'at', 'relayedAt')
-    if present[1] == revision and not present[3] then
-      redis.call('HSET', key, 'relayedAt', digits(math.max(at_ms, tonumber(present[2]))))
-    end
-  end
-  redis.call('XACK', CHANGES, group, unpack(ids))
-end
+-- Tasks of the relay and the sweeper: trimming the stream, and removing old data.
 
 -- Returns the lowest revision in a sorted set; infinite if it is empty.
 local function oldest_of(key)
