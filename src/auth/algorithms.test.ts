@@ -1,8 +1,8 @@
 import { afterAll, expect, test } from 'bun:test';
 import { exportJWK, generateKeyPair, SignJWT } from 'jose';
 import { createLogger } from '../log.ts';
+import { createAuthenticate, normalizeBearer } from './authenticate.ts';
 import { IssuerKeys } from './issuer-keys.ts';
-import { createAuthenticate, normalizeBearer } from './verify.ts';
 
 const names = ['ES256', 'EdDSA', 'Ed25519'] as const;
 const pairs = await Promise.all(names.map((name) => generateKeyPair(name)));

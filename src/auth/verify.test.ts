@@ -3,10 +3,16 @@ import { decodeProtectedHeader, SignJWT } from 'jose';
 import { type Members, startIssuer, withScopeList } from '../../test/support/issuer.ts';
 import { until } from '../../test/support/until.ts';
 import { createLogger } from '../log.ts';
+import {
+  createAuthenticate,
+  type ExtractToken,
+  normalizeBearer,
+  TokenCache,
+  type TokenCacheLimits,
+} from './authenticate.ts';
 import { IssuerKeys, type IssuerKeysSettings } from './issuer-keys.ts';
 import type { Principal } from './principal.ts';
-import { TokenCache, type TokenCacheLimits } from './token-cache.ts';
-import { createAuthenticate, type ExtractToken, normalizeBearer, type Trust } from './verify.ts';
+import type { Trust } from './verify.ts';
 
 const issuer = await startIssuer();
 const forger = await startIssuer();

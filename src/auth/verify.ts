@@ -2,16 +2,12 @@ import { decodeJwt, errors, type JWTVerifyResult, jwtVerify } from 'jose';
 import { Failure } from '../failure.ts';
 import { type ClaimRules, checkType, InvalidTokenError, toPrincipal } from './claims.ts';
 import type { IssuerKeys } from './issuer-keys.ts';
-import type { Authenticate, AuthenticationFailure, Principal } from './principal.ts';
-import { TokenCache, type TokenCacheLimits } from './token-cache.ts';
+import type { Principal } from './principal.ts';
 
 /** An issuer, and the requirements that its tokens must meet. */
 export interface Trust extends ClaimRules {
   readonly keys: IssuerKeys;
 }
-
-/** Returns the token in an `Authorization` header; undefined if there is none. */
-export type ExtractToken = (authorization: string) => Promise<string | undefined>;
 
 /** Only asymmetric signatures: with `none` or HMAC, callers could sign tokens themselves (RFC 8725 §3.1). */
 const algorithms = [
@@ -19,81 +15,13 @@ const algorithms = [
   // RFC 9864 replaces the first name by the second one.
   ...['EdDSA', 'Ed25519'],
 ];
-/**
- * Has room for tokens of some KiB of more than 5 000 callers. A token is verified again after five minutes, so changes
- * of keys and rules take effect by then.
- */
-const defaultLimits: TokenCacheLimits = { bytes: 16_777_216, lifetimeMs: 300_000 };
-
-/**
- * Creates a function that verifies bearer tokens against the keys that their issuer publishes. Verified tokens are
- * cached, because an RSA check costs more than the rest of a request; the cache is cleared when an issuer removes a key.
- * Invalid tokens are not cached, but concurrent requests with the same token share one verification.
- *
- * @param issuers at least one
- * @param extractToken not called for a cached header
- * @param verified the cache of verified tokens
- */
-export function createAuthenticate(
-  issuers: readonly [Trust, ...Trust[]],
-  extractToken: ExtractToken,
-  verified = new TokenCache(defaultLimits),
-): Authenticate {
-  /** Verifications in progress, by header. */
-  const verifying = new Map<string, Promise<Principal>>();
-  for (const { keys } of issuers) {
-    keys.onKeyRemoved = () => {
-      verified.clear();
-      // A verification in progress may have used the key.
-      verifying.clear();
-    };
-  }
-
-  const verify = async (token: string, trust: Trust): Promise<Principal> => {
-    const { payload, protectedHeader } = await verifySignature(token, trust);
-    checkType(protectedHeader);
-    return toPrincipal(payload, trust, Math.floor(Date.now() / 1_000));
-  };
-
-  const authenticate = async (authorization: string | null): Promise<Principal | AuthenticationFailure> => {
-    if (authorization === null) {
-      return { code: 'unauthenticated', detail: 'Send an access token: `Authorization: Bearer …`.' };
-    }
-    const token = await extractToken(authorization);
-    if (token === undefined) {
-      return {
-        code: 'invalid-token',
-        detail: 'The Authorization header must have the form `Bearer <token>`.',
-      };
-    }
-    if (!isCanonicalJwt(token)) return { code: 'invalid-token', detail: notSigned };
-    const header = writeBearer(token);
-    const known = verified.get(header);
-    if (known !== undefined) return known;
-    const trust = chooseIssuer(issuers, token);
-    try {
-      return await verifyOnce(header, token, trust);
-    } catch (error) {
-      return { code: 'invalid-token', detail: explain(error) };
-    }
-  };
-
-  const verifyOnce = async (header: string, token: string, trust: Trust): Promise<Principal> => {
-    const running = verifying.get(header);
-    if (running !== undefined) return await running;
-    const verification = verify(token, trust);
-    verifying.set(header, verification);
-    try {
-      const principal = await verification;
-      if (verifying.get(header) === verification) verified.set(header, principal);
-      return principal;
-    } finally {
-      if (verifying.get(header) === verification) verifying.delete(header);
-    }
-  };
-
-  return (authorization) =>
-    (authorization === null ? undefined : verified.get(authorization)) ?? authenticate(authorization);
+/** Returns the caller of a token that one of the issuers has signed. `explain` puts its errors into words. */
+export async function verify(token: string, issuers: readonly [Trust, ...Trust[]]): Promise<Principal> {
+  if (!isCanonicalJwt(token)) throw new InvalidTokenError(notSigned);
+  const trust = chooseIssuer(issuers, token);
+  const { payload, protectedHeader } = await verifySignature(token, trust);
+  checkType(protectedHeader);
+  return toPrincipal(payload, trust, Math.floor(Date.now() / 1_000));
 }
 
 /** Returns the issuer that a token names, which is not verified yet; the first one if it names no other. */
@@ -137,7 +65,7 @@ const notSigned = 'The token is not a signed JWT.';
  *
  * @throws {Failure} `unavailable` if the issuer's keys are unavailable, which is not the token's fault
  */
-function explain(error: unknown): string {
+export function explain(error: unknown): string {
   if (error instanceof InvalidTokenError) return error.message;
   if (error instanceof errors.JWTExpired) return 'The token has expired.';
   if (error instanceof errors.JWTClaimValidationFailed) return explainClaim(error);
@@ -159,20 +87,6 @@ function explainClaim({ claim, reason }: errors.JWTClaimValidationFailed): strin
   if (claim === 'iss') return 'The token was issued by another issuer.';
   if (claim === 'nbf' && reason === 'check_failed') return 'The token is not valid yet.';
   return `The claim \`${claim}\` of the token is invalid.`;
-}
-
-/**
- * Returns an `Authorization` header in the spelling that nearly every client uses. Undefined if it does not have the
- * form of RFC 6750 §2.1 and RFC 9110 §11.4: the scheme in any case, and one token68.
- */
-export function normalizeBearer(authorization: string): string | undefined {
-  const token = /^bearer +([A-Za-z0-9\-._~+/]+=*)$/i.exec(authorization)?.[1];
-  return token === undefined ? undefined : writeBearer(token);
-}
-
-/** Returns the normalized header of a token. */
-function writeBearer(token: string): string {
-  return `Bearer ${token}`;
 }
 
 /**

@@ -1,5 +1,5 @@
+import { normalizeBearer } from '../auth/authenticate.ts';
 import type { Authenticate } from '../auth/principal.ts';
-import { normalizeBearer } from '../auth/verify.ts';
 import { type Environment, readConfig } from '../config.ts';
 import { createLogger } from '../log.ts';
 import { openAuthentication } from './authentication.ts';

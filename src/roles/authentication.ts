@@ -1,6 +1,7 @@
+import { createAuthenticate, type ExtractToken } from '../auth/authenticate.ts';
 import { IssuerKeys } from '../auth/issuer-keys.ts';
 import type { Authenticate } from '../auth/principal.ts';
-import { createAuthenticate, type ExtractToken, type Trust } from '../auth/verify.ts';
+import type { Trust } from '../auth/verify.ts';
 import type { Issuer } from '../config/issuers.ts';
 import type { Config } from '../config.ts';
 import type { Logger } from '../log.ts';

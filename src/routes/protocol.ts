@@ -13,7 +13,7 @@ import {
 } from './request-limits.ts';
 import type { Answers } from './response-validation.ts';
 import { createWriter, type Payload, type ResponseState, type WriterOptions } from './response-writer.ts';
-import { toPrincipal } from './security.ts';
+import { insufficient, unauthorized } from './security.ts';
 
 export type { Answers } from './response-validation.ts';
 
@@ -74,8 +74,10 @@ export function protocol(options: ProtocolOptions) {
       },
       scopes: (needed: readonly string[]) => {
         const admit = (call: Call, set: ResponseState, found: Principal | AuthenticationFailure) => {
-          call.principal = toPrincipal(found, needed, realm);
-          rate?.charge(call.principal, set.headers as Record<string, string | number>);
+          if ('code' in found) throw unauthorized(found, realm);
+          for (const scope of needed) if (!found.scopes.has(scope)) throw insufficient(needed, realm);
+          call.principal = found;
+          rate?.charge(found, set.headers as Record<string, string | number>);
         };
         return {
           beforeHandle({ call, request, set }) {

@@ -1,7 +1,7 @@
 import { bearer } from '@elysiajs/bearer';
 import { Elysia } from 'elysia';
-import type { AuthenticationFailure, Principal } from '../auth/principal.ts';
-import { normalizeBearer } from '../auth/verify.ts';
+import { normalizeBearer } from '../auth/authenticate.ts';
+import type { AuthenticationFailure } from '../auth/principal.ts';
 import { HttpProblemError } from './answer.ts';
 
 /**
@@ -34,28 +34,21 @@ export async function extractBearer(authorization: string): Promise<string | und
 }
 
 /**
- * Returns the caller of a secured operation, if authentication succeeded and it has the scopes.
+ * Returns the 401 of a request without a valid token, with a challenge (RFC 6750 §3).
  *
- * @param realm names the protected space in challenges (RFC 9110 §11.5)
- * @throws {HttpProblemError} 401 or 403 with a challenge (RFC 6750 §3)
+ * @param realm names the protected space (RFC 9110 §11.5)
  */
-export function toPrincipal(
-  found: Principal | AuthenticationFailure,
-  scopes: readonly string[],
-  realm: string,
-): Principal {
-  if ('code' in found) {
-    // RFC 6750 §3.1: without credentials the challenge carries no error.
-    const error =
-      found.code === 'unauthenticated' ? {} : { error: 'invalid_token', error_description: found.detail };
-    const headers = { 'www-authenticate': challenge({ realm, ...error }) };
-    throw new HttpProblemError(found.code, { detail: found.detail, headers });
-  }
-  for (const scope of scopes) if (!found.scopes.has(scope)) throw insufficient(scopes, realm);
-  return found;
+export function unauthorized({ code, detail }: AuthenticationFailure, realm: string): HttpProblemError {
+  // RFC 6750 §3.1: without credentials the challenge carries no error.
+  const error = code === 'unauthenticated' ? {} : { error: 'invalid_token', error_description: detail };
+  return new HttpProblemError(code, {
+    detail,
+    headers: { 'www-authenticate': challenge({ realm, ...error }) },
+  });
 }
 
-function insufficient(scopes: readonly string[], realm: string): HttpProblemError {
+/** Returns the 403 of a token that lacks one of the scopes. */
+export function insufficient(scopes: readonly string[], realm: string): HttpProblemError {
   const scope = scopes.join(' ');
   return new HttpProblemError('insufficient-scope', {
     detail: `The token needs the scope ${scope}.`,
