@@ -3,7 +3,7 @@ import ts from 'typescript';
 
 const root = dirname(dirname(import.meta.dir));
 /** Modules whose functions call an engine. */
-const engines = /^src\/(store\/|es\/|consumers\/(broker|admin-channel)\.ts$)/;
+const engines = /^src\/(store\/|es\/|consumers\/queues\/(broker|admin-channel)\.ts$)/;
 /** The loops that bring writes from the stream to the indices and repair the indices, except their metrics. */
 const loops = /^src\/(relay\/(?!queue-gauges)|consumers\/|dead-letters\/|rebuild\/|drift\/)/;
 
