@@ -35,10 +35,9 @@ export function planDocuments({ plan, revision, body, bucket, checksum }: PlanAt
   // The contract has accepted it.
   const parsed = JSON.parse(body) as PricedPlan & { readonly attributes?: Readonly<Record<string, string>> };
   const attributes = Object.entries(parsed.attributes ?? {}).map(([name, text]) => `${name}:${text}`);
-  const premiums = toPremiumFields(parsed);
   const own = {
     ...(attributes.length > 0 && { attributes }),
-    ...(premiums.length > 0 && { premiums }),
+    ...((parsed.premiums?.length ?? 0) > 0 && { premiums: toPremiumFields(parsed) }),
   };
   return listNodes(tree, parsed).map(({ id, relation, parentId, fields }) => ({
     id,
