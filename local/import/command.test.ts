@@ -146,6 +146,16 @@ test('keeps conflicts with other plans as failures, and says why', async () => {
   expect([code, bodies()]).toEqual([1, [first, second]]);
 });
 
+test('--dry-run compares lines with the stored plans', async () => {
+  const [first, second, third] = [planNumber('1'), planNumber('2'), planNumber('3')];
+  await run(JSON.stringify([first, second]));
+  const { printed } = await run(JSON.stringify([first, { ...second, planType: 'HMO' }, third]), '--dry-run');
+  expect(printed).toStartWith(
+    `changed  ${second.objectId}\n  planType: ${second.planType} → HMO\nnew      ${third.objectId}\n`,
+  );
+  expect(printed).toContain('1 unchanged');
+});
+
 test('reports an incomplete export', async () => {
   expect(await run(`${JSON.stringify(planNumber('1'))}\n{"token":"1.1"}\n`)).toMatchObject({
     code: 1,

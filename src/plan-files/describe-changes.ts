@@ -33,7 +33,9 @@ export function describeChanges(from: Plan, to: Plan): readonly string[] {
 export function describePlace(path: string, ...plans: readonly Plan[]): string {
   const [list, code, ...others] = path.slice(1).split('/');
   const members = (steps: readonly (string | undefined)[]) =>
-    steps.filter((step) => step !== 'otherTiers' && step !== 'planCostShares').join(' ');
+    steps
+      .filter((step) => step !== undefined && step !== 'otherTiers' && step !== 'planCostShares')
+      .join(' ');
   if (list !== 'benefits' || code === undefined) return members([list, code, ...others]);
   const [benefit] = plans.flatMap(({ benefits = [] }) => benefits.filter((each) => each.code === code));
   return [benefit?.name ?? code, members(others)].filter(Boolean).join(', ');
