@@ -63,6 +63,14 @@ test.each<[string, string]>([
   ['API_PORT', '1e3'],
   ['API_PORT', '0x50'],
   ['API_PORT', '80.5'],
+  ['API_PORT', '65536'],
+  ['BODY_BYTES', '1023'],
+  ['OTEL_TRACES_SAMPLER_ARG', '1.1'],
+  ['CORS_ORIGINS', 'https://app.example/'],
+  ['AUTH_REQUEST_PARAMETERS', 'audience'],
+  ['NAME_PREFIX', 'plans-'],
+  ['NAME_PREFIX', 'Plans'],
+  ['NAME_PREFIX', 'p'.repeat(100)],
   ['RETRY_DELAYS_MS', '1000,,2000'],
   ['RETRY_DELAYS_MS', '1000;2000'],
   ['ELASTICSEARCH_URLS', 'http://a,redis://b'],
@@ -73,6 +81,21 @@ test.each<[string, string]>([
   ['NAME_PREFIX', 'metrics-eu'],
 ])('rejects %s=%s', (name, value) => {
   expect(() => read({ [name]: value })).toThrow(`${name} must be`);
+});
+
+test('accepts the ends of a range', () => {
+  const env = {
+    API_PORT: '65535',
+    BODY_BYTES: '1024',
+    OTEL_TRACES_SAMPLER_ARG: '1',
+    BODIES_BYTES: '4194304',
+  };
+  expect(read(env)).toMatchObject({
+    apiPort: 65_535,
+    bodyBytes: 1_024,
+    traceRatio: 1,
+    bodiesBytes: 4_194_304,
+  });
 });
 
 test('reads a value from a file, and rejects setting both', () => {
@@ -125,6 +148,9 @@ describe('the limit for bodies in flight', () => {
   });
 
   test('must be at least four times BODY_BYTES', () => {
+    expect(() => read({ BODY_BYTES: '2097152', BODIES_BYTES: '8388607' })).toThrow(
+      ' BODIES_BYTES must be at least',
+    );
     expect(() => read({ BODY_BYTES: '2097152', ORG_BODIES_BYTES: '8388607' })).toThrow(
       'ORG_BODIES_BYTES must be at least 8388608, four times BODY_BYTES',
     );
@@ -150,6 +176,7 @@ describe('an issuer without TLS', () => {
     'http://localhost.example',
   ])('is rejected elsewhere unless AUTH_HTTP_ISSUER allows it: %s', (issuer) => {
     expect(() => read({ AUTH_ISSUER: issuer })).toThrow('AUTH_ISSUER must be https');
+    expect(() => read({ AUTH_ISSUERS: JSON.stringify([{ issuer }]) })).toThrow('must be https');
     const allowed = { AUTH_ISSUER: issuer, AUTH_HTTP_ISSUER: 'allow' };
     expect(read(allowed).authIssuer).toBe(issuer);
     expect(warnings(allowed)).toEqual([expect.stringContaining('AUTH_ISSUER is not https')]);

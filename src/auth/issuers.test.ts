@@ -102,6 +102,47 @@ test.each(tokens)('%s: %s', async (name, _bearer, claims, expected) => {
   expect(await authenticate(documented(name), claims)).toMatchObject(expected);
 });
 
+test.each(['scope', 'scp', 'roles', 'permissions'])(
+  'a name in `%s` grants the scopes of the table',
+  async (claim) => {
+    const AUTH_ISSUERS = JSON.stringify([
+      { issuer: issuer.url, scopes: { editor: both.join(' '), boss: 'plans:admin' } },
+    ]);
+    const claims = { aud: 'planbase', org: 'acme', [claim]: ['editor'] };
+    expect(await authenticate({ AUTH_ISSUER: issuer.url, AUTH_ISSUERS }, claims)).toMatchObject({
+      scopes: ['editor', ...both],
+    });
+  },
+);
+
+test.each(['plans:write', 'plans:admin', 'reader'])(
+  'permissions add nothing to the scope %s',
+  async (scope) => {
+    const AUTH_ISSUERS = JSON.stringify([{ issuer: issuer.url, scopes: { reader: 'plans:read' } }]);
+    const claims = { aud: 'planbase', org: 'acme', scope, permissions: ['more'] };
+    expect(await authenticate({ AUTH_ISSUER: issuer.url, AUTH_ISSUERS }, claims)).toMatchObject({
+      scopes: expect.not.arrayContaining(['more']),
+    });
+  },
+);
+
+const nowS = Math.floor(Date.now() / 1_000);
+test.each<[string, string, Members, object]>([
+  ['AUTH_AUDIENCE', 'ours', { aud: 'ours' }, { org: 'acme' }],
+  ['AUTH_ORG_CLAIM', 'tenant', { tenant: 't' }, { org: 't' }],
+  ['AUTH_ORGS', 'off', {}, { subject: 's', org: undefined }],
+  [
+    'AUTH_TOKEN_LIFETIME_S',
+    '60',
+    { iat: nowS, exp: nowS + 600 },
+    { detail: expect.stringContaining('maximum of 60 s') },
+  ],
+  ['AUTH_CLOCK_TOLERANCE_S', '300', { nbf: nowS + 200 }, { org: 'acme' }],
+])('%s=%s applies to tokens', async (name, value, claims, expected) => {
+  const settings = { AUTH_ISSUER: issuer.url, [name]: value };
+  expect(await authenticate(settings, { aud: 'planbase', org: 'acme', ...claims })).toMatchObject(expected);
+});
+
 test('AUTH_PERMISSIONS=add adds permissions to scopes', async () => {
   const claims = { aud: 'planbase', org: 'acme', scope: 'plans:read', permissions: ['plans:write'] };
   const settings = { AUTH_ISSUER: issuer.url, AUTH_PERMISSIONS: 'add' };
@@ -130,6 +171,8 @@ test('several issuers, each with its own rules and keys', async () => {
 test.each([
   '{}',
   '[{"issuer":"x"}]',
+  '[{"issuer":"https://a","audience":[]}]',
+  '[{"issuer":"https://a","orgClaim":""}]',
   '[{"issuer":"https://a","audiences":"b"}]',
   '[{"issuer":"https://a","orgs":[]}]',
 ])('the setting %s is refused', (AUTH_ISSUERS) => {

@@ -34,6 +34,17 @@ describe("the issuer's sign-in endpoints", () => {
     expect(state.requested).toEqual(['/.well-known/openid-configuration']);
   });
 
+  test('have the parameters of the settings', async () => {
+    const signIn = createSignIn(issuer, new URLSearchParams('audience=plans'));
+    expect((await signIn()).authorizationUrl).toBe('https://a.example/auth?audience=plans');
+  });
+
+  test('are found for an issuer that ends with a slash', async () => {
+    state.answer = { ...metadata, issuer: `${issuer}/` };
+    await createSignIn(`${issuer}/`)();
+    expect(state.requested).toEqual(['/.well-known/openid-configuration']);
+  });
+
   test('are fetched again some time after a failure', async () => {
     const signIn = createSignIn(issuer, undefined, 50);
     state.answer = undefined;

@@ -109,6 +109,9 @@ describe('a valid token', () => {
   });
 
   test('is evicted and rejected once it expires', async () => {
+    // It expires before its time in the cache is over.
+    cache = new TokenCache({ ...limits, lifetimeMs: 3_600_000 });
+    authenticate = make({}, cache);
     const header = `Bearer ${await issuer.sign({ exp: nowS() + 600 })}`;
     expect(await authenticate(header)).toMatchObject({ subject: 's' });
     setSystemTime(new Date(Date.now() + 601_000));
@@ -150,6 +153,15 @@ describe("the issuer's keys", () => {
     issuer.setReachable(false);
     expect(verify(header)).toMatchObject({ subject: 's' });
     await expect(verify(await signed())).rejects.toMatchObject({ code: 'unavailable', retryAfterS: 2 });
+  });
+
+  test('are not fetched again for each token with an unknown key', async () => {
+    const forged = async (sub: string) => `Bearer ${await forger.sign({ iss: issuer.url, sub })}`;
+    using _clock = spyOn(performance, 'now').mockReturnValue(performance.now());
+    await authenticate(await forged('a'));
+    using fetched = spyOn(globalThis, 'fetch');
+    expect(await authenticate(await forged('b'))).toMatchObject({ code: 'invalid-token' });
+    expect(fetched).not.toHaveBeenCalled();
   });
 
   test('are required: without them, authentication is unavailable', async () => {
@@ -210,6 +222,11 @@ describe('a token', () => {
       { scopes: ['a', 'b'] },
     ],
     ['an issue time slightly in the future', { nbf: nowS() + 3, iat: nowS() + 3 }, { subject: 's' }],
+    [
+      'the longest lifetime, with the tolerance',
+      { iat: nowS() - 605, exp: nowS() + 3_000 },
+      { subject: 's' },
+    ],
     ['a long subject', { sub: '😀'.repeat(255) }, { subject: '😀'.repeat(255) }],
   ])('with %s is accepted', async (_name, claims, expected) => {
     expect(withScopeList(await authenticate(`Bearer ${await issuer.sign(claims)}`))).toMatchObject(expected);
@@ -228,6 +245,17 @@ describe('a token', () => {
     ['a line break in the organisation', { org: 'a\nb' }, 'The claim `org` contains invalid characters.'],
     ['numbers as scopes', { scope: [1] }, 'The claim `scope` must be a string or a list of strings.'],
     ['an object as scopes', { scp: {} }, 'The claim `scp` must be a string or a list of strings.'],
+    ['a delete character in the subject', { sub: 'a\u007f' }, 'The claim `sub` contains invalid characters.'],
+    [
+      'another audience, for a client that is named like ours',
+      { aud: 'b', client_id: 'planbase' },
+      'The token is for another audience: request one for planbase.',
+    ],
+    [
+      'a lifetime that is too long, most of which has passed',
+      { iat: nowS() - 3_600, exp: nowS() + 600 },
+      'The lifetime of the token exceeds the maximum of 3600 s.',
+    ],
     ['no subject', { sub: undefined }, 'The token has no claim `sub`.'],
     ['no audience', { aud: undefined }, 'The token has no claim `aud`.'],
     ['another audience', { aud: 'b' }, 'The token is for another audience: request one for planbase.'],
