@@ -45,7 +45,9 @@ describe.each([
       headers: {
         vary: 'Origin',
         'access-control-allow-origin': origin,
-        'access-control-expose-headers': expect.stringMatching(/\betag\b.*\blocation\b.*\bretry-after\b/),
+        'access-control-expose-headers': expect.stringMatching(
+          /\btrace-id\b.*\betag\b.*\blocation\b.*\bretry-after\b/,
+        ),
       },
     });
   });
@@ -76,7 +78,14 @@ test('a preflight returns methods and headers of the contract without a token', 
     'access-control-max-age': '7200',
   });
   const named = headers['access-control-allow-headers']?.split(', ');
-  expect(named).toContainValues(['authorization', 'content-type', 'if-match', 'idempotency-key', 'prefer']);
+  expect(named).toContainValues([
+    'authorization',
+    'content-type',
+    'if-match',
+    'idempotency-key',
+    'prefer',
+    'traceparent',
+  ]);
   expect(headers).not.toHaveProperty('access-control-allow-credentials');
   const other = { origin: 'https://other.example', ...requested };
   expect(await readCors('/v1/plans/x', other, 'OPTIONS')).toEqual({ status, headers: { vary: 'Origin' } });

@@ -1,10 +1,11 @@
-import { expect, test } from 'bun:test';
+import { expect, spyOn, test } from 'bun:test';
 import type { Principal } from '../auth/principal.ts';
 import { RequestRate } from './request-limits.ts';
 
 const caller = (org: string | undefined, subject = 's') => ({ issuer: 'i', subject, org }) as Principal;
 
 test('limits each organisation by itself, and says how many requests are left', () => {
+  using clock = spyOn(performance, 'now').mockReturnValue(0);
   const rate = new RequestRate(2);
   const charge = (principal: Principal) => {
     const headers: Record<string, string | number> = {};
@@ -27,4 +28,9 @@ test('limits each organisation by itself, and says how many requests are left', 
   charge(caller(undefined));
   expect(() => charge(caller(undefined))).toThrow();
   expect(charge(caller(undefined, 'other'))).toMatchObject({ ratelimit: '"org";r=1;t=60' });
+  expect(charge({ ...caller(undefined), issuer: 'other' })).toMatchObject({ ratelimit: '"org";r=1;t=60' });
+  clock.mockReturnValue(59_500);
+  expect(charge(caller('b'))).toMatchObject({ ratelimit: '"org";r=0;t=1' });
+  clock.mockReturnValue(60_000);
+  expect(charge(caller('a'))).toMatchObject({ ratelimit: '"org";r=1;t=60' });
 });

@@ -5,6 +5,7 @@ import { Failure } from '../failure.ts';
 import { Json, problem } from './answer.ts';
 import type { Handlers, Requests } from './generated/handlers.ts';
 import type { components } from './generated/types.ts';
+import { RequestRate } from './request-limits.ts';
 import { createServer } from './server.ts';
 import { limits, servingOptions } from './serving.fixture.ts';
 
@@ -28,6 +29,7 @@ const handlers = {
     if (objectId === 'none') return problem('not-found', { detail: 'There is none.' });
     if (objectId === 'broken') throw new Error('a secret of ours');
     if (objectId === 'down') throw new Failure('unavailable', 'Redis is unreachable.', { retryAfterS: 3 });
+    if (objectId === 'busy') throw new Failure('unavailable', 'Redis is busy.');
     if (objectId === 'odd') throw new Failure('no-such-code', 'x');
     if (objectId === 'wrong')
       return { status: 200, headers: validators, body: new Json('{"wrong":"secret"}') };
@@ -197,6 +199,19 @@ describe('authentication', () => {
     expect(await code(response)).toBe('401 invalid-token');
   });
 
+  test('counts requests with a token, and returns 429 beyond the limit', async () => {
+    const other = createServer({
+      ...options,
+      rate: new RequestRate(1),
+      handlers: served,
+      context: undefined,
+    });
+    const get = () =>
+      other.fetch(new Request('http://localhost/v1/plans/x', { headers: { authorization: 'Bearer all' } }));
+    expect((await get()).headers.get('ratelimit')).toStartWith('"org";r=0;');
+    expect(await code(await get())).toBe('429 too-many-requests');
+  });
+
   test('names the missing scope', async () => {
     const response = await send('POST', '/v1/plans', { authorization: 'Bearer read', ...json }, planText);
     expect(response.headers.get('www-authenticate')).toBe(
@@ -231,6 +246,8 @@ describe('Accept', () => {
     ['APPLICATION/JSON; charset=utf-8', 200],
     ['text/json, application/xml', 406],
     ['application/json;q=0, */*', 406],
+    ['application/*;q=0, */*', 406],
+    ['text/*', 406],
     ['application/problem+json', 200],
     ['nonsense', 200],
   ])('%s returns %i', async (accept, status) => {
@@ -300,6 +317,12 @@ describe('request bodies', () => {
       expect(await code(response)).toBe('415 unsupported-media-type');
     },
   );
+
+  test('are accepted with the coding identity', async () => {
+    expect(
+      (await send('POST', '/v1/plans', { ...json, 'content-encoding': 'Identity' }, planText)).status,
+    ).toBe(201);
+  });
 
   test('without a media type return 415', async () => {
     expect(await code(await send('POST', '/v1/plans', {}, new Uint8Array([123, 125])))).toBe(
@@ -435,6 +458,7 @@ describe('responses', () => {
     const response = await send('GET', '/v1/plans/down');
     expect(response.headers.get('retry-after')).toBe('3');
     expect((await readProblem(response)).detail).toBe('Redis is unreachable.');
+    expect((await send('GET', '/v1/plans/busy')).headers.get('retry-after')).toBe('1');
   });
 
   test.each(['broken', 'odd'])('reveal only an id of an unexpected error: %s', async (id) => {
@@ -465,6 +489,10 @@ test.each([
     'include=plan,total',
     'include/0 must be one of "plan", "total"; write several values as include=…&include=…',
   ],
+  [
+    'createdFrom=2026-02-03+01',
+    'createdFrom must be a valid date in the form yyyy-MM-dd; a + in a URL means a space, so write it as %2B',
+  ],
   ['createdFrom=2026-02-30', 'createdFrom is a day that does not exist'],
   ['createdFrom=30.2.2026', 'createdFrom must be a valid date in the form yyyy-MM-dd'],
 ])('has one true error for %s', async (query, expected) => {
@@ -479,6 +507,21 @@ describe('response validation', () => {
     expect((await send('GET', '/v1/plans/x/indexing')).status).toBe(500);
     expect(String(lines.error[1]?.err)).toContain('getIndexing: status 409 is not declared');
     expect(server.contractViolations() - before).toBe(2);
+  });
+
+  test.each([
+    ['header etag is missing', { headers: { ...validators, etag: undefined } }],
+    ['header cache-control is against its schema', { headers: { ...validators, 'cache-control': 7 } }],
+    ['a header is not declared', { headers: { ...validators, 'x-a': '1' } }],
+    ['there is no body', { body: undefined }],
+  ])('notices that %s', async (violation, change) => {
+    const getPlan = () => ({ status: 200, headers: validators, body: plan, ...change });
+    const handlers = { getPlan } as unknown as Handlers<undefined>;
+    const other = createServer({ ...options, handlers, context: undefined });
+    await other.fetch(
+      new Request('http://localhost/v1/plans/x', { headers: { authorization: 'Bearer all' } }),
+    );
+    expect(String(lines.error[0]?.err)).toContain(violation);
   });
 
   test('counts and logs contract violations if it is set to log', async () => {
