@@ -64,3 +64,26 @@ test('a side without changes takes those of the other', () => {
   expect(mergePlans(one, one, other)).toEqual({ plan: other, conflicts: [] });
   expect(mergePlans(one, other, other)).toEqual({ plan: other, conflicts: [] });
 });
+
+test.each<Partial<Schemas['Benefit']>>([
+  { covered: false },
+  { per: 'day' },
+  { deductibleApplies: 'first' },
+  { text: 'ten' },
+])('%j is not mixed with the price of the other side', (change) => {
+  const theirs = makePlan({ a: { copay: 20 } });
+  const merged = mergePlans(
+    makePlan({ a: { copay: 10 } }),
+    makePlan({ a: { copay: 10, ...change } }),
+    theirs,
+  );
+  expect(merged).toEqual({ plan: theirs, conflicts: [expect.objectContaining({ path: '/benefits/a' })] });
+});
+
+test('the same new price on both sides is no conflict, and a stated copay of the plan stays', () => {
+  const base = makePlan({ a: { copay: 10 } });
+  const planCostShares = { ...base.planCostShares, copay: 99 };
+  const mine = makePlan({ a: { copay: 20, notes: 'Mine' } });
+  const theirs = makePlan({ a: { copay: 20 } }, { planCostShares });
+  expect(mergePlans(base, mine, theirs)).toEqual({ plan: { ...mine, planCostShares }, conflicts: [] });
+});

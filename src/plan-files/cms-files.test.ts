@@ -78,6 +78,99 @@ test('joins the two files, whose rows may have any order', async () => {
   ]);
 });
 
+test('puts each column in its place', async () => {
+  const attributes = {
+    ...{
+      variation: 'CSRVariationType',
+      designType: 'PlanDesignType',
+      dentalOnly: 'DentalOnlyPlan',
+      hsaEligible: 'IsHSAEligible',
+    },
+    ...{
+      nationalNetwork: 'NationalNetwork',
+      referralRequired: 'IsReferralRequiredForSpecialist',
+      firstTierUse: 'FirstTierUtilization',
+    },
+    ...{ networkId: 'NetworkId', serviceAreaId: 'ServiceAreaId', formularyId: 'FormularyId' },
+  };
+  const documents = {
+    sbc: 'https://a.example/s',
+    brochure: 'https://a.example/b',
+    formulary: 'https://a.example/f',
+  };
+  const toCase = (name: string, amount: string) =>
+    ['Deductible', 'Copayment', 'Coinsurance', 'Limit'].map((part) => [`SBCHaving${name}${part}`, amount]);
+  const { plans, said } = await convert(
+    toTable({
+      ...plan,
+      ...Object.fromEntries(Object.values(attributes).map((column) => [column, column])),
+      ...Object.fromEntries([...toCase('aBaby', '$1'), ...toCase('Simplefracture', '$2')]),
+      ...{
+        URLForSummaryofBenefitsCoverage: documents.sbc,
+        PlanBrochure: documents.brochure,
+        FormularyURL: documents.formulary,
+      },
+      ...{ PlanVariantMarketingName: 'Example Peak 73', TEHBDedInnTier1Individual: '$1' },
+      ...{ DEHBDedInnTier1FamilyPerGroup: '$900', TEHBInnTier1FamilyPerGroupMOOP: '$18,400' },
+      ...{ MEHBInnTier1IndividualMOOP: '$2', MEHBDedInnTier2Individual: '$7,000' },
+      ...{ MEHBDedOutOfNetIndividual: '$8,000', MEHBDedCombInnOonIndividual: '$9,000' },
+    }),
+    toTable({ ...benefit, Exclusions: 'Three\\nfour' }),
+  );
+  expect(said).toEqual([]);
+  expect(plans).toMatchObject([
+    {
+      ...{ planName: 'Example Peak 73', issuer: 'Example Health', state: 'WY', planType: 'POS' },
+      ...{
+        validFrom: '2026-04-01',
+        validTo: '2026-12-31',
+        birthCost: 4,
+        fractureCost: 8,
+        attributes,
+        documents,
+      },
+      planCostShares: {
+        ...{
+          deductible: 6000,
+          familyDrugDeductible: 900,
+          outOfPocketLimit: 9200,
+          familyOutOfPocketLimit: 18400,
+        },
+        otherTiers: [
+          { tier: 'in-network-2', deductible: 7000 },
+          { tier: 'out-of-network', deductible: 8000 },
+          { tier: 'combined', deductible: 9000 },
+        ],
+      },
+      benefits: [{ exclusions: 'Three\nfour' }],
+    },
+  ]);
+});
+
+test('guesses no deductible, and names each damaged or contradicting benefit', async () => {
+  const other = { ...plan, PlanId: '99990WY0010002-01', MEHBDedInnTier1Individual: 'ask' };
+  const { plans, said } = await convert(
+    toTable(plan, other),
+    toTable(
+      benefit,
+      benefit,
+      { ...benefit, CopayInnTier1: '$25' },
+      ...['A', 'B'].map((BenefitName) => ({ ...benefit, BenefitName, CopayInnTier1: 'ask' })),
+      { ...benefit, BenefitName: 'C', IsCovered: 'Not Covered' },
+      { ...benefit, PlanId: other.PlanId },
+    ),
+  );
+  expect(plans.map(({ benefits = [] }) => benefits.map(({ copay }) => copay))).toEqual([
+    [undefined, undefined, undefined, 20],
+  ]);
+  expect(said).toEqual([
+    expect.stringMatching(/row 4, BenefitName: .* contradicts an earlier row/),
+    expect.stringContaining('row 5, CopayInnTier1: "ask"'),
+    expect.stringContaining('row 6, CopayInnTier1: "ask"'),
+    expect.stringContaining('row 3, MEHBDedInnTier1Individual: "ask"'),
+  ]);
+});
+
 test('gives the same plans however the files are saved', async () => {
   const files = [toTable(plan), toTable(benefit, acupuncture)];
   const expected = await convert(...files);
@@ -222,6 +315,13 @@ test('names files of CMS that do not make plans, and missing columns', async () 
   }
   await expect(convert(toTable(plan), toTable(benefit), others.Rate)).rejects.toThrow(
     'other.csv is the Rate',
+  );
+  await expect(convert(toTable(benefit))).rejects.toThrow('Plans need two files together');
+  await expect(convert(toTable(plan), toTable(benefit), toTable(plan))).rejects.toThrow(
+    'one file of each kind',
+  );
+  await expect(convert(toTable(plan), toTable(benefit), others.Network)).rejects.toThrow(
+    'An import takes these',
   );
   const { IsCovered, ...uncertain } = benefit;
   await expect(convert(toTable(plan), toTable(uncertain))).rejects.toThrow(

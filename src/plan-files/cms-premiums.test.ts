@@ -73,7 +73,8 @@ test('stored plans get their prices in an order that does not change, so that an
     Object.entries(others).map(([name, content]) => new File([content], name)),
   );
   const common = { year: '2026', state: 'WY', serviceArea: 'S1' };
-  const stored = ['11111', '22222'].map((issuer) => ({
+  // The last one has no prices in the files, and keeps its own.
+  const stored = ['11111', '22222', '33333'].map((issuer) => ({
     objectId: issuer,
     keys: { ...common, issuer, standardId: `${issuer}WY0010001` },
   }));
@@ -84,7 +85,41 @@ test('stored plans get their prices in an order that does not change, so that an
   }
 });
 
+test('takes no prices or places of other years and states', async () => {
+  const { plans } = await convertFiles({
+    ...files,
+    'rates.csv': `${rates}2025,11111WY0010001,Rating Area 1,2025-01-01,2025-12-31,0-14,90,,\n`,
+    'areas.csv': `${serviceAreas}2025,WY,22222,S1,All,Yes,,,\n2026,TX,22222,S1,All,Yes,,,\n2026,WY,22222,S2,All,Yes,,,\n`,
+    'places.csv': `${ratingAreas}TX,48001,Rating Area 1,\n`,
+  });
+  expect(plans).toEqual((await convertFiles(files)).plans);
+});
+
+test('has prices for smokers only if they differ, and the price of each kind of family', async () => {
+  const dependents = ['OneDependent', 'TwoDependents', 'ThreeOrMoreDependents'];
+  const columns = ['PrimarySubscriberAnd', 'CoupleAnd'].flatMap((who) =>
+    dependents.map((count) => who + count),
+  );
+  const { plans } = await convertFiles({
+    ...files,
+    'rates.csv': `BusinessYear,PlanId,RatingAreaId,Age,IndividualRate,IndividualTobaccoRate,${columns}
+2026,11111WY0010001,1,21,100,100
+2026,11111WY0010001,2,Family Option,,,1,2,3,4,5,6`,
+  });
+  expect(plans[0]?.premiums?.map(({ tobaccoPrices, familyPrices }) => tobaccoPrices ?? familyPrices)).toEqual(
+    [
+      undefined,
+      {
+        ...{ adultAndOneChild: 1, adultAndTwoChildren: 2, adultAndThreeOrMoreChildren: 3 },
+        ...{ coupleAndOneChild: 4, coupleAndTwoChildren: 5, coupleAndThreeOrMoreChildren: 6 },
+      },
+    ],
+  );
+});
+
 test('says which file is missing', async () => {
   const { 'places.csv': _, ...others } = files;
   await expect(convertFiles(others)).rejects.toThrow('need three files together');
+  const { 'plans.csv': __, ...prices } = files;
+  await expect(convertFiles(prices)).rejects.toThrow('These files only have prices.');
 });

@@ -110,6 +110,9 @@ test.each(['plans.csv', 'plans.xlsx'])(
         expect(plans.map(checkPlan)).toEqual(tables.map(() => []));
         const read = await pass(plans, file);
         expect(read).toHaveLength(plans.length);
+        expect(read.map(({ revision }) => revision).sort()).toEqual(
+          plans.map((_, at) => 1_796_088_011_987_654 + at),
+        );
         for (const stated of read) {
           const stored = plans.find(({ objectId }) => objectId === stated.objectId);
           const [alone, over] = [stated.convert(), stated.convert(stored)];
@@ -136,6 +139,17 @@ async function makePlans(): Promise<readonly Plan[]> {
   return stated.flatMap((each) => each.convert().plan ?? []);
 }
 
+test('a spreadsheet runs no text of a CSV file, and recognises its encoding', async () => {
+  const [plan] = await makePlans();
+  if (plan === undefined) throw new Error('the table has plans');
+  const found = { plan: { ...plan, attributes: { a: '=1', b: '+1', c: '-1', d: '@x' } } };
+  const table = new PlanTable();
+  table.add(found);
+  const text = (await Array.fromAsync(table.toCsv('plans', () => [found]))).join('');
+  expect(text).toStartWith('\uFEFFplan,planYear,');
+  expect(text).toEndWith(",'=1,'+1,'-1,'@x\r\n");
+});
+
 test('an export changes nothing of what no table can say', async () => {
   const [plan] = await makePlans();
   if (plan === undefined) throw new Error('the table has plans');
@@ -157,6 +171,14 @@ test('an export changes nothing of what no table can say', async () => {
   } as Plan);
 });
 
+test('an empty cell clears a stored value, but a price that is only written differently changes nothing', async () => {
+  const [stored] = await makePlans();
+  const header = ['plan', 'planYear', 'deductible', 'benefit', 'copay', 'notes'];
+  const [stated] = await readRows([header, ['P', '2025', '', 'X-ray', '30.00', '']]);
+  const { notes: _, ...benefit } = stored?.benefits?.[0] ?? {};
+  expect(stated?.convert(stored).plan).toEqual({ ...stored, benefits: [benefit] } as Plan);
+});
+
 test.each(['plans.csv', 'plans.xlsx'])('premiums have a table of their own: %s', async (name) => {
   const [plan, other] = await makePlans();
   if (plan === undefined || other === undefined) throw new Error('the table has plans');
@@ -165,9 +187,16 @@ test.each(['plans.csv', 'plans.xlsx'])('premiums have a table of their own: %s',
       ratingArea: 1,
       counties: ['01001', '01003'],
       zipCodes: { '31025': ['68048', '683'] },
-      prices: { '0': 20.5, '21': 30 },
+      prices: { '0': 20.5, '15': 25, '64': 30 },
     },
-    { ratingArea: 2, counties: ['01005'], validFrom: '2026-04-01', tobaccoPrices: { '21': 40 }, lastAge: 63 },
+    {
+      ratingArea: 2,
+      counties: ['01005'],
+      validFrom: '2026-04-01',
+      validTo: '2026-06-30',
+      tobaccoPrices: { '21': 40 },
+      lastAge: 63,
+    },
     { ratingArea: 3, familyPrices: { adult: 9, coupleAndTwoChildren: 30 } },
   ];
   const stored = { ...plan, premiums };

@@ -19,6 +19,18 @@ test.each([
   ['$40.00', '0.00%', { copay: 40, deductibleApplies: 'no' }],
   ['$0.00', '40.00% Coinsurance after deductible', { coinsurance: 0.4, deductibleApplies: 'first' }],
   ['$950.00 Copay with deductible', '50.00%', { copay: 950, coinsurance: 0.5, deductibleApplies: 'also' }],
+  [
+    '$10 Copay with deductible',
+    '20% after deductible',
+    { copay: 10, coinsurance: 0.2, deductibleApplies: 'first' },
+  ],
+  [
+    '$5 a prescription after the deductible',
+    '',
+    { copay: 5, per: 'prescription', deductibleApplies: 'first' },
+  ],
+  ['Included', '', { copay: 0, deductibleApplies: 'no' }],
+  ['Not covered', 'Not covered', {}],
   ['30', '', { copay: 30, deductibleApplies: 'no' }],
   ['', '0,25', { coinsurance: 0.25, deductibleApplies: 'no' }],
 ])('reads the price of %p and %p', (copay, coinsurance, price) => {
@@ -62,7 +74,8 @@ test('guesses no price', () => {
     text: '$35 for the first 3 visits; 20.00%',
   });
   expect(read(none, '120.00%')).toEqual({ text: '120.00%' });
-  expect(unreadable).toEqual(['copay', 'coinsurance']);
+  expect(read('20%', '')).toEqual({ text: '20%' });
+  expect(unreadable).toEqual(['copay', 'coinsurance', 'copay']);
 });
 
 test.each([
@@ -87,6 +100,10 @@ test.each([
   ['31.1.2026', '2026-01-31'],
   ['1-Jan-26', '2026-01-01'],
   ['Sept. 3, 2026', '2026-09-03'],
+  ['3.4.2026', '2026-04-03'],
+  ['13/4/2026', '2026-04-13'],
+  ['12/4/2026', '2026-12-04'],
+  ['2026/4/3', '2026-04-03'],
   ['3/4/26', '2026-03-04'],
   ['2/30/2027', undefined],
   ['26-01-04', undefined],

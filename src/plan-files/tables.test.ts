@@ -71,6 +71,11 @@ test('names what is wrong with a table', async () => {
   await expect(convert(unknown)).rejects.toThrow(
     'plans.csv has an unknown column "deductable"; did you mean "deductible"?',
   );
+  await expect(convert('plan,benefit\nP,Visit\n')).rejects.toThrow('lacks the column "planYear"');
+  expect((await convert('plan,planYear,benefit\n')).said).toEqual(['plans.csv has a header, but no plans.']);
+  expect((await convert(table.replace('acupuncture', 'A B'))).said.join()).toContain(
+    'code: "A B" is not a known form',
+  );
   await expect(convert('id;name\n1;A\n')).rejects.toThrow('has no header with the columns');
   for (const header of ['age 0,Age 21', 'age 0,age 0']) {
     const premiums = `plan,planYear,ratingArea,${header}\nP-100,2026,1,300,400\n`;
@@ -159,6 +164,11 @@ test.each([
   ['yes,$30', 'yes,Not covered', 'covered: "yes" contradicts the price "Not covered"'],
   ['yes,$30', 'no,$30', 'covered: "no" contradicts the price "$30"'],
   ['$30,', '$30,$5', 'coinsurance: "$5" is not a known form'],
+  ['yes,$30,', 'no,,20%', 'covered: "no" contradicts the price "20%"'],
+  ['P,2026', 'P,26', 'planYear: "26" is not a known form'],
+  ['1500,Visit,yes,$30,', '1,500,Visit,yes,$30', 'benefit: "500" is no name'],
+  ['$30,', '$30,,', 'is in a row with 12 cells under 11 columns'],
+  ['1500', '1.500', 'deductible: "1.500" may be 1500 or 1.5'],
   ['Visit', '', 'benefit: is empty, but the row has a covered'],
 ])('names a damaged cell: %p as %p', async (cell, damaged, problem) => {
   const { said } = await convert(withRows(visit.replace(cell, damaged)));
@@ -170,6 +180,8 @@ test.each([
   ['yes,$30,', 'Y,Free,', { benefits: [{ covered: true, copay: 0 }] }],
   ['yes,$30,', 'x,$30/visit,', { benefits: [{ covered: true, copay: 30, per: 'visit' }] }],
   ['yes,$30,', 'N,N/A,-', { benefits: [{ covered: false }] }],
+  ['1500', 'None', { planCostShares: { deductible: 0 } }],
+  ['yes,$30,', 'no,,100%', { benefits: [{ covered: false }] }],
   ['$30,', '20%,None', { benefits: [{ coinsurance: 0.2 }] }],
 ])('reads the words that people use: %p as %p', async (cell, word, plan) => {
   const { plans, said } = await convert(withRows(visit.replace(cell, word)));
@@ -194,6 +206,8 @@ test('one file has one decimal sign, and one order of day and month', async () =
   expect(await read(rows('30.50', '01/04/2026', '1,250', '1.250'))).toEqual(american);
   const german = { validFrom: '2026-01-04', copays: [undefined, 1250, 30.5], count: 1 };
   expect(await read(rows('30,50', '01/04/2026', '1,250', '1.250'))).toEqual(german);
+  const mixed = { validFrom: '2026-01-04', copays: [undefined, 2.5, 30.5], count: 1 };
+  expect(await read(rows('30.50', '01/04/2026', '1,250', '2,50'))).toEqual(mixed);
   const dayFirst = rows('5', '01/04/2026')
     .replace('validFrom', 'validFrom;validTo')
     .replace('2026;0', '2026;31/12/2026;0');
@@ -247,4 +261,57 @@ test('reads headings above the columns, and names unknown networks', async () =>
 test('leaves out totals, and says so', async () => {
   const { plans, said } = await convert(withRows(visit, 'Total,,,,,,1500,,,$30,'));
   expect([plans.length, said]).toEqual([1, ['plans.csv row 3 is left out: it has totals.']]);
+});
+
+test('a plan may continue in another table, without its year', async () => {
+  const more = 'plan,planYear,benefit,covered\nP,,X-ray,yes\n';
+  const { plans, said } = await convertFiles({ 'plans.csv': withRows(visit), 'more.csv': more });
+  expect([plans, said]).toMatchObject([[{ benefits: [{ name: 'Visit' }, { name: 'X-ray' }] }], []]);
+});
+
+test('the earlier sheet counts if a later one contradicts it', async () => {
+  const sheets = [visit, visit.replace('$30', '$45')].map((row, at) => ({
+    sheet: `S${at}`,
+    data: [header, row].map((line) => line.split(',').map((value) => ({ value }))),
+  }));
+  const { plans, said } = await convertFiles({ 'plans.xlsx': await writeExcelFile(sheets).toBuffer() });
+  expect(plans).toMatchObject([{ benefits: [{ copay: 30 }] }]);
+  expect(said).toEqual([
+    'plans.xlsx, sheet S1, row 2, copay: "$45" contradicts "$30" in sheet S0, row 2, which counts (plan P).',
+  ]);
+});
+
+test('reads the amounts, costs, documents and attributes of a plan', async () => {
+  const amounts = {
+    familyDeductible: 1,
+    drugDeductible: 2,
+    familyDrugDeductible: 3,
+    outOfPocketLimit: 4,
+    familyOutOfPocketLimit: 5,
+  };
+  const own = {
+    birthCost: 6,
+    diabetesCost: 7,
+    fractureCost: 8,
+    issuer: 'I',
+    market: 'Individual',
+    metalLevel: 'Gold',
+  };
+  const more = {
+    ...amounts,
+    ...own,
+    'combined deductible': 9,
+    'document sbc': 'https://a.example/',
+    'attribute a': 'b',
+    exclusions: 'E',
+    notes: 'N',
+  };
+  const { plans } = await convert(`${header},${Object.keys(more)}\n${visit},${Object.values(more)}`);
+  expect(plans).toMatchObject([
+    {
+      ...{ ...own, documents: { sbc: 'https://a.example/' }, attributes: { a: 'b' } },
+      planCostShares: { ...amounts, otherTiers: [{ tier: 'combined', deductible: 9 }] },
+      benefits: [{ exclusions: 'E', notes: 'N' }],
+    },
+  ]);
 });
