@@ -14,6 +14,8 @@ const premiums = {
     { ratingArea: 1, zipCodes: { [divided]: ['68048', '683'] }, prices: { '0': 700 } },
     {
       ratingArea: 2,
+      // These are the first prices of their area, although the other area has earlier ones.
+      validFrom: '2026-01-01',
       counties: [whole],
       zipCodes: { [divided]: ['69001'] },
       prices: { '0': 800 },
@@ -25,7 +27,12 @@ const premiums = {
       ratingArea: 1,
       counties: [whole],
       validTo: '2026-03-31',
-      familyPrices: { adult: 10, coupleAndTwoChildren: 30 },
+      familyPrices: {
+        adult: 10,
+        adultAndOneChild: 15,
+        coupleAndTwoChildren: 30,
+        coupleAndThreeOrMoreChildren: 40,
+      },
     },
     {
       ratingArea: 1,
@@ -35,13 +42,16 @@ const premiums = {
     },
   ],
 };
+const limits: Readonly<Record<string, object>> = {
+  Cheap: { outOfPocketLimit: 9000, familyOutOfPocketLimit: 18000 },
+  Split: { outOfPocketLimit: 8000, familyOutOfPocketLimit: 10000 },
+};
 const plans = Object.entries(premiums).map(([planName, found]) => {
   const plan = planNumber(unique());
-  const limits = planName === 'Cheap' ? { outOfPocketLimit: 9000, familyOutOfPocketLimit: 18000 } : {};
   return {
     ...{ ...plan, issuer, planName, planYear: 2026, validFrom: '2026-01-01', premiums: found },
     ...(planName !== 'Family' && { diabetesCost: planName === 'Split' ? 1000.5 : 5000 }),
-    planCostShares: { ...plan.planCostShares, ...limits },
+    planCostShares: { ...plan.planCostShares, ...limits[planName] },
   };
 });
 await createPlans(plans);
@@ -69,13 +79,27 @@ test('lists what plans cost a month where people live, to the cent', async () =>
   ]);
   // Everybody from 21 on pays, and the three oldest below.
   expect(await prices(`county=${whole}&age=41&age=21&age=20&age=16&age=14&age=2`)).toEqual([
+    ['Family', 40],
     ['Cheap', 650.25 + 500 + 310 + 310 + 300.1],
     ['Split', 4000],
   ]);
   // A couple with two children, at the start of the plan and in its second quarter.
   const family = `county=${whole}&age=40&age=39&age=9&age=6`;
   expect((await prices(family))[0]).toEqual(['Family', 30]);
-  expect((await prices(`${family}&validOn=2026-05-15`))[0]).toEqual(['Family', 27.5]);
+  expect((await prices(`${family}&validOn=2026-04-01`))[0]).toEqual(['Family', 27.5]);
+});
+
+test.each([
+  ['age=14', { Family: 10, Cheap: 300.1, Split: 800 }],
+  ['age=15', { Family: 10, Cheap: 310, Split: 800 }],
+  ['age=63', { Family: 10, Cheap: 650.25, Split: 800 }],
+  // Only one plan has prices for tobacco.
+  ['tobaccoAge=21', { Family: 10, Cheap: 600.5, Split: 800 }],
+  ['age=21&age=20', { Family: 15, Cheap: 810, Split: 1600 }],
+  ['age=21&validOn=2026-03-31', { Family: 10, Cheap: 500, Split: 800 }],
+  [Array(10).fill('age=21').join('&'), { Cheap: 5000, Split: 8000 }],
+])('prices for %s are %o', async (query, expected) => {
+  expect(await prices(`county=${whole}&${query}`)).toEqual(Object.entries(expected));
 });
 
 test('knows which part of a county has the plan, and at what price', async () => {
@@ -112,10 +136,8 @@ test('lists the cost of a year with little or much care', async () => {
     ['Family', undefined],
   ]);
   expect((await order('yearAtMost'))[0]).toEqual(['Cheap', 16803]);
-  const { items } = await list(`county=${whole}&age=40&age=40`);
-  expect(items.find(({ planName }: never) => planName === 'Cheap')).toMatchObject({
-    yearAtMost: 15606 + 18000,
-  });
+  const { items } = await list(`county=${whole}&age=40&age=40&sort=yearAtMost`);
+  expect(items).toMatchObject([{ yearAtMost: 19200 + 10000 }, { yearAtMost: 15606 + 18000 }]);
 });
 
 test('premiumMax includes its own amount, and counts for totals', async () => {
@@ -129,6 +151,11 @@ test.each([
   ['zipCode=68048', 'add county'],
   [`county=${whole}&sort=premium`, 'add county and age'],
   [`county=${whole}&age=40&age=41&premiumMax=5`, 'one person'],
+  [`county=${whole}&sort=yearAtMost`, 'add county and age'],
+  [`county=${whole}&premiumMax=5`, 'one person'],
+  [`county=${whole}${'&age=40'.repeat(10)}&tobaccoAge=40`, 'at most 10'],
+  ['state=Texsa', 'There is no state'],
+  [`state=${'TX,'.repeat(100)}TX`, '100'],
   ['county=1001&age=40', 'five digits'],
 ])('refuses %s', async (query, reason) => {
   const response = await call('GET', `/v1/plans?${query}`);
