@@ -30,7 +30,7 @@ const drugs = {
       ...benefit('generic-drugs', { copay: 5, deductibleApplies: 'first' }),
       objectId: `${objectId}:generic`,
     },
-    { ...benefit('checkup', { copay: 10 }), objectId: `${objectId}:checkup` },
+    { ...benefit('checkup', { copay: 600 }), objectId: `${objectId}:checkup` },
   ],
 };
 await createPlans([real, drugs]);
@@ -49,10 +49,13 @@ test.each([
   [`service=therapy-${suffix}&serviceCopayMax=30`, false],
   [`service=therapy-${suffix}`, true],
   [`serviceName=acupuncture+${suffix}`, false],
+  [`q=${suffix}+acupuncture`, false],
+  [`service=${objectId}:visit`, true],
   [`q=surg+${suffix}`, false],
   [`q=${suffix}+surg`, true],
   // The plan's deductible applies to the surgery, and not to the visit.
   [`service=visit-${suffix}&serviceDeductibleMax=0`, true],
+  [`service=visit-${suffix}&serviceDeductibleMin=1`, false],
   [`service=surgery-${suffix}&serviceDeductibleMax=0`, false],
   [`service=surgery-${suffix}&serviceDeductibleMin=1500&serviceDeductibleMax=1500`, true],
   // Without a deductible of their own, drugs have that of the plan.
@@ -81,6 +84,24 @@ test.each([
   const { items } = (await (await call('GET', path)).json()) as { items: object[] };
   const { serviceCopay, coinsurance, deductibleApplies } = items[0] as Record<string, unknown>;
   expect({ serviceCopay, coinsurance, deductibleApplies }).toEqual({ coinsurance: undefined, ...price });
+});
+
+// One plan has both the cheapest and the dearest benefit.
+test.each(['serviceCopay', '-serviceCopay'])(
+  '%s sorts by the first of the benefits that match',
+  async (sort) => {
+    const response = await call('GET', `/v1/plans?serviceName=${suffix}&sort=${sort}`);
+    expect(await response.json()).toMatchObject({ items: [{ objectId: drugs.objectId }, { objectId }] });
+  },
+);
+
+test('inner hits have their own order and size', async () => {
+  const inner_hits = { size: 2, sort: [{ copay: 'desc' }] };
+  const query = { has_child: { type: 'benefit', query: { term: { planId: objectId } }, inner_hits } };
+  const response = await call('POST', '/v1/search', { body: { query } });
+  expect(await response.json()).toMatchObject({
+    hits: [{ innerHits: { benefit: { total: { value: 5 }, hits: [{ sort: [500] }, { sort: [60] }] } } }],
+  });
 });
 
 test('only covered benefits are suggested', async () => {

@@ -4,6 +4,7 @@ import { readDefinition, send } from '../support/indices.ts';
 import { alias } from '../support/names.ts';
 import { unique } from '../support/plans.ts';
 import { randomAggregations, randomQuery, randomSort, type SearchRequest } from './generated-requests.ts';
+import { words } from './plans.ts';
 import { makeWorld, type SearchResult, toResult, type World } from './world.ts';
 
 /*
@@ -120,6 +121,34 @@ test(`${searches} generated searches find the same as without other organisation
     );
   }
   expect(found).toBeGreaterThan(searches / 4);
+});
+
+const pairs = words.map((word, i) => `${word} ${words.at(i - 1)}`);
+const histogram = { field: 'copay', interval: 50, hard_bounds: { min: 0, max: 200 } };
+const months = {
+  field: 'creationDate',
+  calendar_interval: 'month',
+  hard_bounds: { min: '2017-01-01', max: '2018-12-31' },
+};
+
+test.each<[string, object]>([
+  ['no options', {}],
+  ['a limit for counting', { track_total_hits: 5 }],
+  [
+    'gaps in phrases',
+    { query: { bool: { should: pairs.map((query) => ({ match_phrase: { name: { query, slop: 3 } } })) } } },
+  ],
+  [
+    'all words in several fields',
+    { query: { multi_match: { query: 'well baby', fields: ['name'], operator: 'and' } } },
+  ],
+  ['the default number of terms', { aggs: { a0: { terms: { field: 'objectId' } } } }],
+  [
+    'empty buckets, and values beyond the bounds',
+    { aggs: { a0: { histogram }, a1: { date_histogram: months } } },
+  ],
+])('a search with %s finds the same, too', async (_, request) => {
+  expect(summarize(await toResult(world.tokens.ours, request))).toEqual(await searchCopy(request));
 });
 
 test('a score is the number of matching words, multiplied by their boosts', async () => {

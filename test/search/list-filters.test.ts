@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'bun:test';
 import { walk } from '../support/pages.ts';
-import { call, token } from '../support/planbase.ts';
+import { authorize, call, token } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
 import { createPlans } from '../support/searchable.ts';
 import { adminToken, toResult } from './world.ts';
@@ -9,6 +9,7 @@ import { adminToken, toResult } from './world.ts';
 const issuer = `Insurer ${unique()}`;
 const code = `visit-${unique()}`;
 
+const name = `Primary care visit ${code}`;
 const rows = [
   ['Zebra', 2026, 'TX', 'Gold', 500, 9000, { copay: 40 }],
   ['apple', 2026, 'TX', 'Silver', 1500.55, undefined, { copay: 5.95 }],
@@ -19,18 +20,20 @@ const rows = [
 /** As CMS files have them, in the last two digits of the id. Imports once stored only that. */
 const variants = [
   { hiosPlanId: '12345TX0010001-01', variant: '01' },
-  { hiosPlanId: '12345TX0010001-02', variant: '02' },
+  { variant: '06' },
   { hiosPlanId: '12345CA0010001-00' },
   { hiosPlanId: '12345TX0010002-01' },
 ];
 const plans = rows.map(
   ([planName, planYear, state, metalLevel, deductible, outOfPocketLimit, price], row) => {
-    const { _org, objectId, ...plan } = planNumber(`${row}-${unique()}`);
+    const { _org, objectId: id, ...plan } = planNumber(`${row}-${unique()}`);
+    // Like that of an imported plan.
+    const objectId = `${_org}:${id}:${planYear}`;
     const [service = expect.unreachable()] = plan.linkedPlanServices;
-    const name = `Visit ${code}`;
     const visit = { _org, objectId: `${objectId}:visit`, objectType: 'benefit', code, name, covered: true };
     return {
-      ...{ ...plan, _org, objectId, issuer, planName, planYear, state, metalLevel, market: 'Individual' },
+      ...{ ...plan, _org, objectId, issuer, planName, planYear, state, metalLevel },
+      market: row < 4 ? 'Individual' : 'Group',
       attributes: { hsaEligible: row < 2 ? 'Yes' : 'No', tier: `${row}`, ...variants[row] },
       validFrom: `${planYear}-01-01`,
       ...(row === 3 && { validTo: '2025-12-31' }),
@@ -70,14 +73,19 @@ test.each([
   // Number 4 has no last day.
   ['validOn=2026-01-01', [0, 1, 2, 4]],
   ['outOfPocketLimitMax=8000', [2, 3, 4]],
+  ['outOfPocketLimitMin=8000', [0, 3]],
+  ['market=Group', [4]],
   ['attribute=hsaEligible:Yes', [0, 1]],
   ['attribute=hsaEligible:Yes&attribute=tier:1', [1]],
   [`state=TX&service=${code}&serviceCopayMax=30`, [1, 3]],
   ['variant=standard', [0, 3, 4]],
-  ['planYear=2025,2026&state=texas,Ca&metalLevel=gold,BRONZE', [0, 2, 3]],
+  ['planYear=2025,2026&state=texas,Ca&metalLevel=BRONZE,+gold', [0, 2, 3]],
   [`service=${code.toUpperCase()}&market=individual&attribute=HSAeligible:yes`, [0, 1]],
   [`q=apfel+${issuer.slice(0, -1).toLowerCase()}`, [2]],
   [`q=${plans[1]?.objectId}`, [1]],
+  // The id in the imported file, and the same without its last part, which is the variant at CMS.
+  [`q=${plans[1]?.objectId.split(':')[1]}`, [1]],
+  [`q=${plans[1]?.objectId.split(':')[1]?.replace(/-\w+$/, '')}`, [1]],
 ])('%s', async (query, expected) => {
   expect((await rowsOf(query)).toSorted()).toEqual(expected);
 });
@@ -100,10 +108,16 @@ describe('sorting', () => {
     ['serviceCopay', [0, 5.95, 30, 40, undefined]],
     ['-serviceCopay', [40, 30, 5.95, 0, undefined]],
     ['deductible', [0, 20, 500, 1500.55, 3000]],
+    ['outOfPocketLimit', [100, 7000, 8000, 9000, undefined]],
     ['-outOfPocketLimit', [9000, 8000, 7000, 100, undefined]],
   ])('by %s returns this price', async (sort, expected) => {
     const { body } = await list(`serviceName=${code}&sort=${sort}`);
     expect(body.items.map((item: Record<string, number>) => item[sort.replace('-', '')])).toEqual(expected);
+  });
+
+  test('by the price of a service of the older form says that its deductible applies', async () => {
+    const { body } = await list(`serviceName=${code}&sort=serviceCopay`);
+    expect(body.items[0]).toMatchObject({ planName: 'Banana', deductibleApplies: 'first' });
   });
 
   test('by the price of no service is refused', async () => {
@@ -116,15 +130,26 @@ describe('sorting', () => {
 
 test.each([
   ['metalLevel=Glod&state=TX', ['metalLevel']],
+  // A plan may have a code that is no state.
+  ['state=ZZ', ['state']],
+  ['org=other.example', ['org']],
   // Each matches a plan, but none matches both.
   ['state=NV&metalLevel=Gold', []],
 ])('an empty list with %s says which filters match nothing', async (query, unmatched) => {
   expect((await list(query)).body).toEqual({ items: [], unmatched });
 });
 
+test('an empty list of an organisation without plans blames no filter', async () => {
+  const headers = await authorize({ org: `${unique()}.example` });
+  const answer = await call('GET', '/v1/plans?state=TX', { headers });
+  expect(await answer.json()).toEqual({ items: [], unmatched: ['org'] });
+});
+
 test('total and facets count all matching plans, not only those of the page', async () => {
   const { body } = await list('include=total&facets=state&facets=planYear&limit=1&deductibleMax=2000');
-  expect(body.items).toHaveLength(1);
+  expect(body.items).toMatchObject([
+    { planName: 'Zebra', issuer, planYear: 2026, state: 'TX', metalLevel: 'Gold' },
+  ]);
   expect(body.total).toBe(4);
   expect(body.facets.state).toEqual([
     { value: 'TX', count: 2 },
@@ -142,6 +167,7 @@ test('include=plan returns several plans as they are stored', async () => {
   const { body } = await list(`include=plan&include=total&${wanted.map((id) => `objectId=${id}`).join('&')}`);
   const stored = await Promise.all(wanted.map(async (id) => (await call('GET', `/v1/plans/${id}`)).json()));
   expect(body.total).toBe(2);
+  for (const { etag, revision } of body.items) expect(etag).toBe(`"${revision}"`);
   const found = new Map(
     body.items.map((item: { objectId: string; plan: object }) => [item.objectId, item.plan]),
   );
@@ -158,11 +184,13 @@ test('aggregations count plans without a value, and return percentiles', async (
     names: { terms: { field: 'planName.keyword', missing: 'unnamed', order: { _key: 'desc' }, size: 2 } },
     years: { terms: { field: 'planYear', missing: 0 } },
     shares: { children: { type: 'planCostShares' }, aggs: { shares } },
+    benefits: { children: { type: 'benefit' }, aggs: { covered: { terms: { field: 'covered' } } } },
   };
   const { aggregations } = await toResult(adminToken, { query: { term: { issuer } }, size: 0, aggs });
   expect(aggregations).toMatchObject({
     names: { buckets: [{ key: 'Äpfel' }, { key: 'unnamed', docCount: 1 }] },
     years: { buckets: [{ key: 2026 }, { key: 2025 }] },
+    benefits: { aggregations: { covered: { buckets: [{ key: true, docCount: 4 }] } } },
     shares: {
       aggregations: {
         shares: {
@@ -176,6 +204,17 @@ test('aggregations count plans without a value, and return percentiles', async (
   });
 });
 
+test('hits have the values by which they are sorted, and the entity tag of their plan', async () => {
+  const ofPlans = { has_parent: { parent_type: 'plan', query: { term: { issuer } } } };
+  const query = { bool: { filter: [ofPlans, { term: { relation: 'planCostShare' } }] } };
+  const { hits } = await toResult(adminToken, { query, sort: ['outOfPocketLimit'], _source: false });
+  expect(hits.map(({ sort }) => sort)).toEqual([[100], [7000], [8000], [9000], [null]]);
+  const planId = plans[4]?.objectId;
+  const etag = (await call('GET', `/v1/plans/${planId}`)).headers.get('etag');
+  expect(hits[0]).toMatchObject({ planId, etag, revision: Number(etag?.slice(1, -1)) });
+  expect(hits[0]).not.toHaveProperty('source');
+});
+
 test('hits say whose they are if the token gives access to several organisations', async () => {
   const search = { query: { term: { issuer } }, size: 1, _source: false };
   expect((await toResult(adminToken, search)).hits[0]).toHaveProperty('_org', 'example.com');
@@ -183,15 +222,17 @@ test('hits say whose they are if the token gives access to several organisations
 });
 
 test('suggestions name what somebody may mean, also with a typing error', async () => {
-  const suggest = async (prefix: string) => {
-    const query = new URLSearchParams({ prefix, include: 'meant' });
+  const suggest = async (prefix: string, limit = '20') => {
+    const query = new URLSearchParams({ prefix, limit, include: 'meant' });
     return await (await call('GET', `/v1/suggestions?${query}`)).json();
   };
-  const name = `Visit ${code}`;
   for (const text of [name, `vsit ${code}`]) {
     // The second is of the older form.
     expect(await suggest(text)).toMatchObject({ services: [{ code, name }, { name }], planNames: [] });
   }
   const { services, planNames } = await suggest(issuer);
   expect([services, planNames.toSorted()]).toEqual([[], ['Banana', 'Zebra', 'apple', 'Äpfel']]);
+  expect((await suggest(issuer, '2')).planNames).toHaveLength(2);
+  expect((await suggest(name, '1')).services).toEqual([{ code, name }]);
+  expect((await suggest('PCP')).services).toContainEqual({ code, name });
 });

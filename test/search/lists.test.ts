@@ -121,6 +121,14 @@ test('highlights matches and escapes all other text', async () => {
   }
 });
 
+test('a search highlights with the tags and the encoder that it names', async () => {
+  const highlight = { fields: { name: {} }, pre_tags: ['['], post_tags: [']'], encoder: 'html' };
+  const body = { query: { match: { name: `${word}dental` } }, size: 1, highlight };
+  expect(await (await call('POST', '/v1/search', { body })).json()).toMatchObject({
+    hits: [{ highlight: { name: [expect.stringMatching(/^\[.+\] &lt;i&gt;care/)] } }],
+  });
+});
+
 describe('suggestions', () => {
   const suggest = async (prefix: string, headers = {}) => {
     const answer = await call('GET', `/v1/suggestions?${new URLSearchParams({ prefix })}`, { headers });
@@ -136,13 +144,17 @@ describe('suggestions', () => {
     expect(await suggest(`c${run} `)).toEqual({ serviceNames: [], planTypes: [`c${run}`] });
     const [yearly = '', eye = '', dental = ''] = names;
     expect(await suggest(word)).toEqual({ serviceNames: [eye, yearly, dental], planTypes: [] });
+    const limited = await call('GET', `/v1/suggestions?prefix=${word}&limit=2`);
+    expect(await limited.json()).toEqual({ serviceNames: [eye, yearly], planTypes: [] });
   });
 
-  test("are limited to the caller's organisation", async () => {
+  test("are limited to the caller's organisation, except for administrators", async () => {
     const own = { ...planNumber(`${run}-own`), planType: `own${run}` };
     await createPlans([toOtherOrg(own)], other);
     expect((await suggest(`own${run}`, other)).planTypes).toEqual([`own${run}`]);
     expect((await suggest(`own${run}`)).planTypes).toEqual([]);
+    const admin = await authorize({ scope: 'plans:read plans:admin' });
+    expect((await suggest(`own${run}`, admin)).planTypes).toEqual([`own${run}`]);
     const nobody = await authorize({ org: 'nobody.example' });
     expect(await suggest(word, nobody)).toEqual({ serviceNames: [], planTypes: [] });
   });

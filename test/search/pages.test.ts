@@ -38,6 +38,15 @@ test('pages contain each document once, even if plans are deleted meanwhile', as
   expect(after.hits).toEqual([]);
 });
 
+test('only the first page has aggregations, and a full last page has no cursor', async () => {
+  const query = { ids: { values: world.plans.ours.slice(-2).map(({ objectId }) => objectId) } };
+  const search = { query, size: 1, paged: true, aggs: { types: { terms: { field: 'planType' } } } };
+  const { aggregations, cursor } = await toResult(world.tokens.ours, search);
+  expect(aggregations).toHaveProperty('types');
+  const last = await toResult(world.tokens.ours, { ...search, cursor });
+  expect([last.hits.length, last.aggregations, last.cursor]).toEqual([1, undefined, undefined]);
+});
+
 test('rejects a cursor of another search or caller, and a forged one', async () => {
   const { ours, theirs } = world.tokens;
   const search = { size: 3, paged: true };
@@ -83,12 +92,14 @@ test('an expired cursor is 410', async () => {
   }
 });
 
-test('a failed first page does not count as an open search', async () => {
+test('a search does not count as open after a failed first page, or after its last page', async () => {
   const failing = failSearches();
   const own = await startApi({ ELASTICSEARCH_URLS: failing.url, SEARCH_CURSORS_PER_ORG: '1' });
   const search = () => searchWith(world.tokens.ours, { size: 3, paged: true }, {}, own.url);
   expect((await search()).status).toBe(503);
   failing.recover();
+  const onePage = { paged: true, query: { ids: { values: ['none'] } } };
+  expect((await searchWith(world.tokens.ours, onePage, {}, own.url)).status).toBe(200);
   expect((await search()).status).toBe(200);
   expect((await search()).status).toBe(429);
 });

@@ -28,6 +28,12 @@ const histogram = (interval: number, max: number) => ({
 });
 const terms = (aggs: object = {}) => ({ terms: { field: 'objectId', size: 100 }, aggs });
 const fewTerms = (aggs: object = {}) => ({ terms: { field: 'planType', size: 2 }, aggs });
+const filters = (levels: number): object => ({
+  a: { filter: { match_all: {} }, ...(levels > 1 && { aggs: filters(levels - 1) }) },
+});
+const stats = (count: number) =>
+  Object.fromEntries(many(count).map((name) => [name, { stats: { field: 'copay' } }]));
+const ranges = (range: object) => ({ range: { field: 'copay', ranges: [range] } });
 const allDays = {
   ...{ field: 'creationDate', calendar_interval: 'day' },
   hard_bounds: { min: '0001-01-01', max: '12-31-9999' },
@@ -65,6 +71,19 @@ const rejected: readonly (readonly [pointer: string, body: unknown])[] = [
   ['/query/bool/filter/term/name.secret', { query: { bool: { filter: { term: { 'name.secret': 'x' } } } } }],
   ['/query/has_child/query/range/copay/gte', { query: child({ range: { copay: { gte: '1' } } }) }],
   ['/query/range/copay/gte', { query: { range: { copay: { gt: 1, gte: 1 } } } }],
+  ['/query/range/copay/lte', { query: { range: { copay: { lt: 1, lte: 1 } } } }],
+  ['/query/range/copay', { query: { range: { copay: { boost: 2 } } } }],
+  ['/query/range/planYear/lt', { query: { range: { planYear: { lt: 2 ** 31 } } } }],
+  ['/query/terms/planYear/0', { query: { terms: { planYear: [2 ** 31] } } }],
+  [
+    '/query/has_child/max_children',
+    { query: child({ match_all: {} }, { min_children: 2, max_children: 1 }) },
+  ],
+  ['/query/has_child/boost', { query: child({ match_all: {} }, { score_mode: 'sum', boost: 2 }) }],
+  [
+    '/query/has_parent/boost',
+    { query: { has_parent: { parent_type: 'plan', query: { match_all: {} }, score: true, boost: 2 } } },
+  ],
   ['/query/range/creationDate/gte', { query: { range: { creationDate: { gte: 'now-1d' } } } }],
   ['/query/term/revision', { query: { term: { revision: 1.5 } } }],
   ['/query/term/objectId', { query: { term: { objectId: '\ud83d' } } }],
@@ -76,6 +95,10 @@ const rejected: readonly (readonly [pointer: string, body: unknown])[] = [
   ['/aggs/a', { aggs: { a: { stats: { field: 'copay' }, ...terms() } } }],
   ['/aggs/a/terms/field', { aggs: { a: { terms: { field: 'name' } } } }],
   ['/aggs/a/stats/field', { aggs: { a: { stats: { field: 'planType' } } } }],
+  ['/aggs/a/aggs', { aggs: { a: { stats: { field: 'copay' }, aggs: stats(1) } } }],
+  ['/aggs/a/range/ranges/0', { aggs: { a: ranges({ key: 'all' }) } }],
+  ['/aggs/a/range/ranges/0/to', { aggs: { a: ranges({ from: 2, to: 1 }) } }],
+  ['/aggs/a/histogram/hard_bounds/max', { aggs: { a: histogram(1, -1) } }],
   // Hits without benefits, which alone have this field.
   ['/aggs/a/terms', { aggs: { a: { terms: { field: 'code' } } } }],
   ['/aggs/a/terms/missing', { aggs: { a: { terms: { field: 'planYear', missing: 'none' } } } }],
@@ -91,6 +114,14 @@ const rejected: readonly (readonly [pointer: string, body: unknown])[] = [
     { query: many(8).reduce<object>((inner) => child(inner), { match_all: {} }) },
   ],
   ['/query/bool/should/99', { query: { bool: { should: many(100).map(() => ({ match_all: {} })) } } }],
+  [
+    '/query/bool/should/1/ids/values',
+    { query: { bool: { should: many(2).map(() => ({ ids: { values: many(501) } })) } } },
+  ],
+  [
+    '/query/bool/should/1/match_phrase/name',
+    { query: { bool: { should: many(2).map(() => ({ match_phrase: { name: 'a'.repeat(501) } })) } } },
+  ],
   ['/query/match/name', { query: { match: { name: 'a '.repeat(501) } } }],
   [
     '/query/multi_match/query',
@@ -103,6 +134,12 @@ const rejected: readonly (readonly [pointer: string, body: unknown])[] = [
   ['/aggs/a/date_histogram/calendar_interval', { aggs: { a: { date_histogram: allDays } } }],
   ['/aggs/a/aggs/b/terms', { aggs: { a: terms({ b: terms() }) } }],
   ['/aggs/a/aggs/b/aggs/c/terms', { aggs: { a: fewTerms({ b: fewTerms({ c: fewTerms() }) }) } }],
+  ['/aggs/a'.repeat(6), { aggs: filters(6) }],
+  ['/aggs/x4/aggs/x5', { aggs: Object.fromEntries(many(5).map((name) => [name, fewTerms(stats(10))])) }],
+  [
+    '/aggs/a/aggs/b/percentiles',
+    { aggs: { a: { ...histogram(1, 500), aggs: { b: { percentiles: { field: 'copay' } } } } } },
+  ],
   // Inner hits.
   [
     '/aggs/a/filter/has_child/inner_hits',
@@ -125,6 +162,23 @@ const rejected: readonly (readonly [pointer: string, body: unknown])[] = [
 
 test.each(rejected)('rejects an error at %s', async (pointer, body) => {
   expect((await readErrors(body)).map((error) => error.pointer)).toContain(pointer);
+});
+
+test.each<[string, object]>([
+  ['levels of clauses', { query: nested(7) }],
+  ['clauses', { query: { bool: { should: many(99).map(() => ({ match_all: {} })) } } }],
+  ['values', { query: { terms: { objectId: many(1_000) } } }],
+  ['levels of aggregations', { aggs: filters(5) }],
+  [
+    'hits and inner hits',
+    { size: 100, query: child({ ids: { values: ['none'] } }, { inner_hits: { size: 9 } }) },
+  ],
+])('accepts the maximum of %s', async (_, body) => {
+  expect((await searchWith(bearer, body)).status).toBe(200);
+});
+
+test('a search rejects a Change-Token from the future', async () => {
+  expect((await searchWith(bearer, {}, { 'change-token': '9007199254740991' })).status).toBe(400);
 });
 
 test('an error lists the allowed values', async () => {
