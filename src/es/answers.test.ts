@@ -1,0 +1,81 @@
+import { afterAll, expect, test } from 'bun:test';
+import { BulkOverloadError, encodeSteps, sendBulk } from './bulk.ts';
+import { openSearch } from './client.ts';
+import { readHits } from './pages.ts';
+import { PointInTimeGoneError, searchDocuments } from './search-documents.ts';
+
+/* Answers that only a cluster in trouble gives. */
+
+let answer = { status: 200, body: {} };
+const server = Bun.serve({
+  hostname: '127.0.0.1',
+  port: 0,
+  fetch: () =>
+    Response.json(answer.body, { status: answer.status, headers: { 'x-elastic-product': 'Elasticsearch' } }),
+});
+const search = openSearch([server.url.href], 60_000);
+afterAll(async () => {
+  await search.close();
+  await server.stop(true);
+});
+
+const { signal } = new AbortController();
+const found = { took: 1, timed_out: false, hits: { hits: [] }, _shards: { total: 2, successful: 2 } };
+const failedShard = (type: string) => ({
+  _shards: { total: 2, successful: 1, failures: [{ shard: 1, reason: { type } }] },
+});
+const request = {
+  query: { match_all: {} },
+  size: 1,
+  sort: [],
+  trackTotalHits: false,
+  timeoutMs: 50,
+  terminateAfter: 7,
+};
+
+test.each<[string, object]>([
+  ['the search was ended after 50 ms', { timed_out: true }],
+  ['the search was ended after 7 documents of a shard', { terminated_early: true }],
+  ['1 of 2 shards did not answer', { _shards: { total: 2, successful: 1 } }],
+  ['shard 1: broken', failedShard('broken')],
+])('a search says why it is partial: %s', async (reason, trouble) => {
+  answer = { status: 200, body: { ...found, ...trouble } };
+  expect((await searchDocuments(search, request, undefined, signal)).reasons).toEqual([reason]);
+});
+
+test('pages end if a shard has lost their point in time', async () => {
+  answer = { status: 200, body: { ...found, ...failedShard('search_context_missing_exception') } };
+  const page = { pointInTime: 'id', expiresAtMs: 0 };
+  await expect(searchDocuments(search, request, page, signal)).rejects.toThrow(PointInTimeGoneError);
+});
+
+test('a list is never partial', async () => {
+  answer = { status: 200, body: { ...found, timed_out: true } };
+  const reading = readHits(search, { limit: 1, timeoutMs: 50, signal }, { index: 'any' });
+  await expect(reading).rejects.toMatchObject({ code: 'unavailable' });
+});
+
+const item = (index: object) => ({ items: [{ index }] });
+
+test.each<[string, number, object, boolean]>([
+  ['too many requests', 429, {}, true],
+  ['too large a request', 413, {}, true],
+  ['a full queue', 200, item({ status: 429, error: { type: 'es_rejected_execution_exception' } }), true],
+  ['a failed copy of a shard', 200, item({ status: 201, _shards: { failed: 1 } }), false],
+  ['a missing index', 200, item({ status: 404, error: { type: 'index_not_found_exception' } }), false],
+  [
+    'an error of the server',
+    200,
+    item({ status: 500, error: { type: 'illegal_argument_exception' } }),
+    false,
+  ],
+  ['too few items', 200, { items: [] }, false],
+])('a document must be sent again after %s', async (_, status, body, isOverload) => {
+  answer = { status, body };
+  const steps = encodeSteps([
+    { action: 'index', index: 'any', id: 'a', routing: 'a', version: '1', source: '{}' },
+  ]);
+  const [step] = await sendBulk({ search }, [steps]);
+  if (step?.result !== 'unfinished') throw new Error(`the step is ${step?.result}`);
+  expect(step.error instanceof BulkOverloadError).toBe(isOverload);
+});
