@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, test } from 'bun:test';
 import type { Finding } from '../../src/audit/finding.ts';
+import type { Ran } from '../support/command.ts';
 import {
   type Document,
   findRouting,
@@ -133,6 +134,7 @@ const corruptions: Readonly<Record<string, (written: Written) => Promise<readonl
 const expected = new Map<string, readonly Finding[]>();
 let bystander: Written;
 let found: readonly Finding[] = [];
+let printed: Ran;
 
 beforeAll(async () => {
   await until('anti-entropy has run', waitMs, async () => (await planbase.pipeline()).drift !== undefined);
@@ -143,7 +145,7 @@ beforeAll(async () => {
   await planbase.untilAtRest();
   await roles['search-consumer'].stop();
   for (const [name, corrupt, plan] of written) expected.set(name, await corrupt(plan));
-  found = (await planbase.audit()).findings;
+  [{ findings: found }, printed] = await Promise.all([planbase.audit(), planbase.run('audit')]);
   await planbase.replace('search-consumer');
 });
 
@@ -159,6 +161,13 @@ describe('an audit finds', () => {
   test('nothing else', () => {
     expect(found).toHaveLength([...expected.values()].flat().length);
   });
+});
+
+test('the command counts the findings, and exits with 1', () => {
+  expect([printed.code, printed.lines.at(-1)]).toEqual([
+    1,
+    expect.stringMatching(/^Differences: 1 missing\b/),
+  ]);
 });
 
 test('an audit repairs all of this', async () => {

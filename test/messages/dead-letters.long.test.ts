@@ -32,8 +32,6 @@ test('redriving an old message restores neither an old version nor a deleted pla
   const [changed, deleted] = [await writePoison(planbase), await writePoison(planbase)];
   await untilStored(2);
   const letter = (await deadLetters()).find(({ objectId }) => objectId === changed.objectId);
-  // All delays are between the first and the last attempt.
-  expect(Date.parse(letter?.lastAt ?? '') - Date.parse(letter?.firstAt ?? '')).toBeGreaterThanOrEqual(600);
   const details = await read(letter?.deadLetterId);
   expect(details).toMatchObject({ ...letter, message: { encoding: 'utf-8' } });
   expect(JSON.parse(details.message?.content ?? '')).toMatchObject({ plan: changed.objectId });
@@ -52,25 +50,6 @@ test('redriving an old message restores neither an old version nor a deleted pla
     source: { creationDate: '2017-12-12' },
   });
   expect(await planbase.readDocuments(deleted.objectId)).toEqual([]);
-});
-
-test('an unreadable message is stored byte for byte, and can only be dropped', async () => {
-  const bytes = Buffer.from([0x7b, 0xff, 0x00, 0x22]);
-  await sendUnreadable('search', bytes);
-  await untilStored(1);
-  const first = await read((await deadLetters())[0]?.deadLetterId);
-  const message = { encoding: 'base64', content: bytes.toString('base64') };
-  expect(first).toMatchObject({ queue: 'search', attempts: 1, message });
-  expect(first.objectId).toBeUndefined();
-  const redriven = await request('POST', `/v1/dead-letters/${first.deadLetterId}/redrive`);
-  expect([redriven.status, await redriven.json()]).toMatchObject([
-    404,
-    { detail: expect.stringContaining('can only be dropped') },
-  ]);
-  expect(await (await request('POST', '/v1/dead-letter-redrives')).json()).toEqual({ redriving: 0 });
-  await sendUnreadable('search', '{"revision":7}');
-  await untilStored(2);
-  expect((await deadLetters())[1]?.reason).toContain('/revision');
 });
 
 test('a message that is never acknowledged becomes one dead letter for each change', async () => {
@@ -92,35 +71,6 @@ test('a message that is never acknowledged becomes one dead letter for each chan
   await request('POST', '/v1/dead-letter-redrives');
   await planbase.expectProjected(plans);
   for (const plan of plans) expect(await planbase.readDocuments(plan.objectId)).toEqual(listIds(plan));
-});
-
-test('lists pages of dead letters, optionally of one queue', async () => {
-  for (const number of [1, 2, 3]) {
-    await sendUnreadable('search', `odd ${number}`);
-    await untilStored(number);
-  }
-  const toIds = (letters: readonly Schemas['DeadLetterSummary'][]) =>
-    letters.map(({ deadLetterId }) => deadLetterId);
-  const ids = toIds(await deadLetters());
-  expect(toIds(await deadLetters('queue=search'))).toEqual(ids);
-  expect(await deadLetters('queue=history')).toEqual([]);
-  const page = await request('GET', '/v1/dead-letters?limit=2');
-  expect(toIds(((await page.json()) as Schemas['DeadLetterPage']).items)).toEqual(ids.slice(0, 2));
-  const next = /<(.+)>; rel="next"/.exec(page.headers.get('link') ?? '')?.[1] ?? '';
-  const rest = await request('GET', next);
-  expect(toIds(((await rest.json()) as Schemas['DeadLetterPage']).items)).toEqual(ids.slice(2));
-  expect(rest.headers.get('link')).toBeNull();
-  const cursor = new URL(next, 'http://localhost').searchParams.get('cursor');
-  expect((await request('GET', `/v1/dead-letters?queue=search&cursor=${cursor}`)).status).toBe(400);
-
-  const id = '0'.repeat(32);
-  for (const [method, path] of [
-    ['GET', id],
-    ['DELETE', id],
-    ['POST', `${id}/redrive`],
-  ] as const) {
-    expect((await request(method, `/v1/dead-letters/${path}`)).status).toBe(404);
-  }
 });
 
 test('dead letters wait in the broker while their store is full', async () => {

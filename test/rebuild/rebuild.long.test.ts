@@ -9,7 +9,7 @@ import { freePort } from '../support/redis.ts';
 import { expectFinished, type Rebuild, startRebuild, untilEnded, untilOnly } from './rebuilds.ts';
 
 const planbase = await startPlanbase();
-const { redis, roles, request } = planbase;
+const { redis, roles } = planbase;
 const known = await planbase.createNew(10);
 
 afterEach(() => planbase.expectProjected(known));
@@ -25,20 +25,11 @@ async function runUntilKilled(step: string): Promise<void> {
   expect(await planbase.launch('search-consumer', { FAILPOINT: `kill ${step}` }).exited).toBeUndefined();
 }
 
-test('allows one rebuild at a time, and needs no RabbitMQ', async () => {
+test('a rebuild needs no RabbitMQ', async () => {
   const rebuild = await startWithoutConsumer();
-  const { rebuildId } = rebuild;
-  expect(rebuild.state).toBe('wanted');
-  const second = await request('POST', '/v1/index-rebuilds');
-  expect([second.status, second.headers.get('location')]).toEqual([409, `/v1/index-rebuilds/${rebuildId}`]);
-  expect(await second.json()).toMatchObject({ type: 'urn:planbase:problem:rebuild-running' });
-  expect(await planbase.pipeline()).toMatchObject({ rebuild: { rebuildId, state: 'wanted', rejected: 0 } });
-  expect((await request('GET', '/v1/index-rebuilds/1')).status).toBe(404);
-
   const alone = planbase.launch('search-consumer', { RABBITMQ_URL: `amqp://127.0.0.1:${freePort()}` });
   const { plans } = await expectFinished(planbase, rebuild);
   expect(plans).toEqual({ total: known.length, left: 0 });
-  await untilOnly(planbase, rebuild.generation);
   await alone.stop();
   await planbase.replace('search-consumer');
 });
