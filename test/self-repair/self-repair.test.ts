@@ -1,12 +1,30 @@
 import { expect, test } from 'bun:test';
-import { type Document, findRouting, removeDocument, send, writeDocument } from '../support/indices.ts';
+import { Names } from '../../src/names.ts';
+import { makeFolder } from '../support/at-end.ts';
+import { runCommand } from '../support/command.ts';
+import {
+  type Document,
+  findRouting,
+  readDocument,
+  removeDocument,
+  send,
+  writeDocument,
+} from '../support/indices.ts';
 import { writeJournal } from '../support/journal.ts';
-import { createIndexed, type Indexed, keepWriting, startPlanbase, waitMs } from '../support/own-planbase.ts';
+import {
+  createIndexed,
+  type Indexed,
+  keepWriting,
+  newPlan,
+  startPlanbase,
+  waitMs,
+} from '../support/own-planbase.ts';
 import { search, until } from '../support/planbase.ts';
 import { listIds, type Plan, unique } from '../support/plans.ts';
 
 const planbase = await startPlanbase({ INDEX_SHARDS: '3' });
 const index = planbase.names.plans;
+const folder = makeFolder();
 
 /** A copay that no plan has. */
 const copay = 9_999;
@@ -74,4 +92,39 @@ test('during writes, removed indices are recreated with all plans and revisions'
     async () => (await planbase.pipeline()).historyLost !== undefined,
   );
   await planbase.expectConsistent([...before, ...(await writing.stop())]);
+});
+
+test('a backup restores plans and their history into an empty store, and into no other', async () => {
+  const { plan, share } = await createIndexed(planbase);
+  expect(await planbase.run('backup', folder)).toMatchObject({ code: 0 });
+  const copy = new Names(`${planbase.names.scope}-copy`);
+  const restore = () => runCommand(['restore', folder], { ...planbase.settings, NAME_PREFIX: copy.scope });
+  expect(await restore()).toMatchObject({ code: 0 });
+  try {
+    expect(await planbase.redis.store.redis.zscore(copy.key('plans'), plan.objectId)).not.toBeNull();
+    const revision = await readDocument(copy.history, `${share.version}`, plan.objectId);
+    expect(revision?.source).toMatchObject({ plan: plan.objectId, operation: 'create' });
+    expect(await restore()).toMatchObject({ code: 1, errors: expect.stringContaining('has data already') });
+  } finally {
+    await send('DELETE', `/${copy.history}`);
+  }
+});
+
+// The last test, because the history then has revisions that nobody wrote.
+test('revisions that only the history has are listed as lost, and written again', async () => {
+  const { plan, share } = await createIndexed(planbase);
+  await planbase.untilAtRest();
+  const { history } = planbase.names;
+  const { source } = (await readDocument(history, `${share.version}`, plan.objectId)) ?? expect.unreachable();
+  const lost = [{ ...plan, planType: 'lost' }, newPlan()];
+  for (const [i, each] of lost.entries()) {
+    const revision = share.version + 1 + i;
+    const written = { ...source, plan: each.objectId, revision, body: JSON.stringify(each) };
+    await writeDocument(history, { id: `${revision}`, routing: each.objectId, source: written });
+  }
+  const { code, lines } = await planbase.run('recover');
+  expect([code, lines.at(-1)]).toEqual([1, expect.stringContaining('Lost plans: 2.')]);
+  expect(await planbase.run('recover', '--write')).toMatchObject({ code: 0 });
+  for (const each of lost)
+    expect(await (await planbase.request('GET', `/v1/plans/${each.objectId}`)).json()).toEqual(each);
 });

@@ -139,7 +139,7 @@ test('a plan is in the backup although its change in the stream is damaged', asy
   expect((await contents(copy)).hashes).toEqual((await contents(store)).hashes);
 });
 
-test('a folder keeps its backup if the store has lost its data, or another backup is running', async () => {
+test('a folder keeps its backup if the store is another one or has lost its data, or another backup is running', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'planbase-backup-'));
   // The history is not read while the stream has all changes.
   const search = openSearch([`http://127.0.0.1:${freePort()}`], 1_000);
@@ -155,6 +155,9 @@ test('a folder keeps its backup if the store has lost its data, or another backu
     await identifyStore(store, 'id');
     await create('p');
     await expect(run()).rejects.toThrow('lost its data');
+    await store.redis.flushall();
+    await identifyStore(store, 'another');
+    await expect(run()).rejects.toThrow('another store');
     expect(await readManifest(folder)).toEqual(first);
   } finally {
     await rm(folder, { recursive: true });

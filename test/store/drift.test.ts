@@ -1,7 +1,9 @@
 import { expect, test } from 'bun:test';
+import { runUnderLease } from '../../src/drift/lease.ts';
 import { Names } from '../../src/names.ts';
 import { readHead } from '../../src/store/feed/exports.ts';
 import { type PlanState, readLiving, readPlanStates } from '../../src/store/indexing/audit.ts';
+import { takeLease } from '../../src/store/indexing/changes.ts';
 import {
   readPositions,
   readSums,
@@ -11,6 +13,7 @@ import {
 } from '../../src/store/indexing/drift.ts';
 import { requestRepairs } from '../../src/store/indexing/repair.ts';
 import { Waits } from '../../src/store/indexing/waits.ts';
+import { until } from '../support/until.ts';
 import { everyone, startStore } from './own-store.ts';
 
 const { store, create, replace, remove, markPlans, indexing } = await startStore();
@@ -90,4 +93,18 @@ test('a plan is not searchable while a repair is requested', async () => {
   await markPlans('p');
   expect(await waiting).toBe('searchable');
   expect(await indexing('p')).toMatchObject({ searchable: Number(revision) });
+});
+
+test('a process keeps its lease after a failed round, and releases it when it ends', async () => {
+  const holder = { store, name: 'one', leaseMs: 600_000, logger: store.logger };
+  const takeOver = () => takeLease(store, 'checks', 'another', 600_000);
+  const stopping = new AbortController();
+  const takenOver: boolean[] = [];
+  await runUnderLease(holder, { lease: 'checks', everyMs: 1 }, stopping.signal, async () => {
+    takenOver.push(await takeOver());
+    if (takenOver.length === 1) throw new Error('the first round fails');
+    stopping.abort();
+  });
+  expect(takenOver).toEqual([false, false]);
+  await until('another process has the lease', 10_000, takeOver);
 });
