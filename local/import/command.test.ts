@@ -53,6 +53,8 @@ function write(line: number, bytes: Uint8Array | undefined, existing: string | n
 
 /** After so many lines, the token has expired. */
 let maxLines = Number.POSITIVE_INFINITY;
+/** What somebody else does after the command has read the stored plans. */
+let beforeImport = () => {};
 /** Of an operator, who may import plans for other organisations. */
 const claims = JSON.stringify({ org: 'example.com', sub: 'me', scope: 'plans:admin' });
 const bearer = `.${Buffer.from(claims).toString('base64url')}.`;
@@ -65,14 +67,20 @@ const api = Bun.serve({
       const lines = stored().map(({ revision, body }) => `{"revision":${revision},"plan":${body}}\n`);
       return new Response(`${lines.join('')}{"token":"1.1","complete":true}\n`);
     }
-    const [, plan = '', revision] = /^\/v1\/plans\/(.+)\/revisions\/(\d+)$/.exec(pathname) ?? [];
+    const [, plan = '', revision] = /^\/v1\/plans\/(.+)\/revisions(?:\/(\d+))?$/.exec(pathname) ?? [];
     if (plan !== '') {
       const revisions = history.get(decodeURIComponent(plan)) ?? [];
+      const toOperation = ({ actor }: Stored) => (actor === 'repair' ? 'repair' : 'replace');
+      const items = revisions.map((each) => ({ operation: toOperation(each), actor: each.actor })).reverse();
+      if (revision === undefined) return Response.json({ items });
       const found = revisions.find((each) => each.revision === Number(revision));
       if (found === undefined) return Response.json({}, { status: 404 });
-      return new Response(`{"operation":"replace","actor":"${found.actor}","plan":${found.body}}`);
+      return new Response(
+        `{"operation":"${toOperation(found)}","actor":"${found.actor}","plan":${found.body}}`,
+      );
     }
     const lines = readLines(new Blob([await request.arrayBuffer()]).stream().getReader(), 100_000);
+    beforeImport();
     const answers = await Array.fromAsync(lines, ({ number, bytes }) =>
       number > maxLines ? { line: number, status: 401 } : write(number, bytes, searchParams.get('existing')),
     );
@@ -88,6 +96,7 @@ afterAll(async () => {
 });
 beforeEach(() => {
   history.clear();
+  beforeImport = () => {};
   actor = 'me';
   maxLines = Number.POSITIVE_INFINITY;
 });
@@ -156,6 +165,23 @@ test('--dry-run compares lines with the stored plans', async () => {
   expect(printed).toContain('1 unchanged');
 });
 
+test('an interrupted import of lines continues with its counts and failures, unless the file has changed', async () => {
+  const text = ['{}', ...['1', '2'].map((name) => JSON.stringify(planNumber(name))), '{}'].join('\n');
+  maxLines = 2;
+  await run(text);
+  maxLines = 1;
+  await run();
+  maxLines = 2;
+  const { output } = await run();
+  expect(output).toMatch(/4 lines .* 2 failed {2}2 created/);
+  expect((await Bun.file(`${file}.failed.ndjson`).text()).match(/(?<="line":)\d/g)).toEqual(['1', '4']);
+  await run(text);
+  maxLines = Number.POSITIVE_INFINITY;
+  expect((await run(`${text}\n`)).output).not.toContain('Resuming');
+  // A finished import leaves no position behind.
+  expect((await run()).output).not.toContain('Resuming');
+});
+
 test('reports an incomplete export', async () => {
   expect(await run(`${JSON.stringify(planNumber('1'))}\n{"token":"1.1"}\n`)).toMatchObject({
     code: 1,
@@ -188,11 +214,67 @@ test('--dry-run prints what would change, and stores nothing', async () => {
     '',
   ]);
   expect([code, bodies()]).toEqual([0, before]);
+  const other = table.replace('copay', 'coinsurance').replace('0,X-ray,yes,$30', '5,X-ray,yes,7%');
+  const { printed: amounts } = await run(other, '--dry-run');
+  for (const text of ['  deductible: $0 → $5\n', '  X-ray, coinsurance: nothing → 7%\n'])
+    expect(amounts).toContain(text);
   const invalid = await run('{"objectId":"x"}\n', '--dry-run');
   expect([invalid.code, invalid.printed]).toEqual([
     1,
     expect.stringContaining('invalid  line 1: Fix the places'),
   ]);
+});
+
+test('--dry-run misses no plans of other years and issuers', async () => {
+  await run(`${table}Q,2025,PPO,A,2025-01-01,0,X-ray,yes,$30\nR,2026,PPO,B,2026-01-01,0,X-ray,yes,$30\n`);
+  expect((await run(table, '--dry-run')).printed).toContain('2 unchanged  0 missing');
+});
+
+test.each([
+  ['changed', 'P'],
+  ['created', 'R'],
+])('a table does not replace a plan that is %s during the import', async (_, name) => {
+  await run(table);
+  const objectId = `example.com:${name}:2026`;
+  beforeImport = () => {
+    const line = JSON.stringify(bodies()[0]).replaceAll('example.com:P:2026', objectId).replace('PPO', 'EPO');
+    write(1, Buffer.from(line), 'replace');
+  };
+  const { code } = await run(table.replace('P,2026,PPO', `${name},2026,HMO`), '--replace');
+  expect([code, bodies().find((plan) => plan.objectId === objectId).planType]).toEqual([1, 'EPO']);
+});
+
+test('files of CMS with prices alone give stored plans their premiums', async () => {
+  await run(`plan,planYear,planType,state,validFrom,deductible,benefit,covered,attribute hiosPlanId,attribute serviceAreaId
+P,2026,PPO,WY,2026-01-01,0,X-ray,yes,11111WY0010001-01,S1`);
+  const [areas, places] = [join(folder, 'areas.csv'), join(folder, 'places.csv')];
+  await Bun.write(
+    areas,
+    'BusinessYear,StateCode,IssuerId,ServiceAreaId,CoverEntireState\n2026,WY,11111,S1,Yes',
+  );
+  await Bun.write(places, 'State Code,FIPS County Code,Rating Area\nWY,56001,1');
+  await run(
+    'BusinessYear,PlanId,RatingAreaId,Age,IndividualRate\n2026,11111WY0010001,1,21,300',
+    areas,
+    places,
+    '--replace',
+  );
+  expect(bodies()).toMatchObject([
+    { benefits: [{ name: 'X-ray' }], premiums: [{ counties: ['56001'], prices: { '21': 300 } }] },
+  ]);
+});
+
+test('files of CMS replace all values of a stored plan, also those that they no longer have', async () => {
+  const benefits = join(folder, 'benefits.csv');
+  const importYear = async (end: string, ...rows: string[]) => {
+    await Bun.write(benefits, ['PlanId,BenefitName,IsCovered,CopayInnTier1', ...rows].join('\n'));
+    const header =
+      'BusinessYear,PlanId,PlanType,PlanEffectiveDate,TEHBDedInnTier1Individual,PlanExpirationDate';
+    return await run(`${header}\n2026,P,PPO,1/1/2026,$0,${end}`, benefits, '--replace');
+  };
+  await importYear('12/31/2026', 'P,Scan,Covered,$5', 'P,Visit,Covered,$6');
+  expect((await importYear('', 'P,Scan,Covered,$7')).output).toContain('keeps what the file lacks: Visit');
+  expect([bodies()[0].validTo, copays()]).toEqual([undefined, ['Scan 7', 'Visit 6']]);
 });
 
 test('deletes plans, and --dry-run says which', async () => {
@@ -262,6 +344,21 @@ test('an export changes only what was edited since, whoever has changed the rest
     'Scan review, copay stays $35: it was changed after the export, and the file says $30',
   );
   expect(copays()).toEqual(['Scan 95', 'Scan review 35']);
+});
+
+test('an export of the newest revision replaces it, whoever has written that', async () => {
+  const revision = await changeAs('ann', prices('$30', '$90'));
+  expect(await run(prices('$35', '$90', revision), '--replace')).toMatchObject({ code: 0 });
+  expect(copays()).toEqual(['Scan 90', 'Scan review 35']);
+});
+
+test('a repair does not count as a change by somebody else', async () => {
+  await run(prices('$30', '$90'));
+  await changeAs('repair', prices('$30', '$95'));
+  expect(await run(prices('$35', '$90'), '--replace')).toMatchObject({ code: 0 });
+  await changeAs('ann', prices('$31', '$90'));
+  await changeAs('repair', prices('$31', '$95'));
+  expect((await run(prices('$35', '$90'), '--replace')).output).toContain('ann has changed it');
 });
 
 test('names a revision that was damaged, and a plan that was deleted after the export', async () => {

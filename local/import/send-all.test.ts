@@ -49,3 +49,56 @@ test('an answer that cannot be recorded ends the import, and is not taken for a 
   ).rejects.toThrow('no space left on device');
   await api.stop(true);
 });
+
+test.each([
+  [429, true],
+  [503, true],
+  [403, false],
+])('after %i, an import sends its lines again: %p', async (status, isRepeated) => {
+  const responses = [
+    Response.json({ detail: 'Not now.' }, { status }),
+    new Response('{"line":1,"status":201}\n'),
+  ];
+  await using api = Bun.serve({
+    hostname: '127.0.0.1',
+    port: 0,
+    async fetch(request) {
+      await request.text();
+      return responses.shift() ?? Response.error();
+    },
+  });
+  const finished = sendAll(
+    new Sender(lines(), () => {}),
+    connect(api, () => {}),
+  );
+  expect(await finished.catch(String)).toEqual(isRepeated || expect.stringContaining('Not now.'));
+});
+
+test('a token that expires is renewed, and a line that is too long fails in its turn', async () => {
+  async function* three() {
+    for (const [at, text] of ['1', undefined, '3'].entries())
+      yield { number: at + 1, bytes: text === undefined ? undefined : Buffer.from(text), end: at };
+  }
+  const received: string[] = [];
+  const responses = ['{"status":201}\n{"status":401}\n{"token":"10"}\n', '{"status":200}\n{"token":"9"}\n'];
+  await using api = Bun.serve({
+    hostname: '127.0.0.1',
+    port: 0,
+    async fetch(request) {
+      received.push(`${request.headers.get('authorization')} ${await request.text()}`);
+      return new Response(responses.shift());
+    },
+  });
+  const statuses: number[] = [];
+  const sender = new Sender(three(), (_, { status }) => statuses.push(status));
+  await sendAll(sender, {
+    ...connect(api, () => {}),
+    renewable: true,
+    newToken: async () => `t${received.length}`,
+  });
+  expect([received, statuses, sender.token]).toEqual([
+    ['Bearer t0 1\n3\n', 'Bearer t1 3\n'],
+    [201, 413, 200],
+    '10',
+  ]);
+});
