@@ -1,15 +1,17 @@
 import { expect, test } from 'bun:test';
-import { importAll, shortAnswer } from '../support/imports.ts';
+import { Dialogue, importAll, ndjson, planLine, shortAnswer } from '../support/imports.ts';
 import { call, token } from '../support/planbase.ts';
 import { type Plan, planNumber, unique } from '../support/plans.ts';
 import { startRedis } from '../support/redis.ts';
 import { startApi } from '../support/role.ts';
 
-/* A plan never exceeds the maximum body size. */
-
 const bodyBytes = 20_000;
 const redis = await startRedis();
-const api = await startApi({ REDIS_URL: redis.url, BODY_BYTES: `${bodyBytes}` });
+const api = await startApi({
+  REDIS_URL: redis.url,
+  BODY_BYTES: `${bodyBytes}`,
+  ...{ SEARCHES_PER_ORG: '0', EXPORTS_PER_ORG: '0', FEED_STREAMS_PER_ORG: '0', IMPORTS_PER_ORG: '1' },
+});
 
 const send = (method: string, path: string, body?: unknown, headers = {}) =>
   call(method, path, { base: api.url, body, headers });
@@ -35,7 +37,7 @@ test.each<[string, Services, (all: Services) => unknown]>([
     services(12_000),
     (all) => all.map((value) => ({ op: 'add', path: '/linkedPlanServices/-', value })),
   ],
-])('through a patch, %s', async (type, more, makePatch) => {
+])('a plan never exceeds the maximum body size through a patch, %s', async (type, more, makePatch) => {
   const plan = planNumber(unique());
   const path = `/v1/plans/${plan.objectId}`;
   expect((await send('POST', '/v1/plans', plan)).status).toBe(201);
@@ -54,7 +56,7 @@ test.each<[string, Services, (all: Services) => unknown]>([
   expect([rewritten.status, rewritten.headers.get('etag')]).toEqual([200, etag]);
 });
 
-test('through numbers whose canonical form is longer', async () => {
+test('a plan never exceeds the maximum body size through numbers whose canonical form is longer', async () => {
   const plan = { ...planNumber(unique()), linkedPlanServices: services(18_600) };
   const short = JSON.stringify(plan).replaceAll(/"(copay|deductible)":[0-9]+/g, '"$1":1e20');
   expect(short.length).toBeLessThanOrEqual(bodyBytes);
@@ -67,4 +69,27 @@ test('through numbers whose canonical form is longer', async () => {
   expect((await send('PATCH', path, short, headers)).status).toBe(422);
   const [line] = await importAll(`${api.url}/v1/imports?existing=replace`, await token(), short);
   expect(shortAnswer(line)).toBe('1 413 body-too-large');
+});
+
+test.each([
+  ['GET', '/v1/exports', 'exports', {}],
+  ['GET', '/v1/changes', 'event streams', { accept: 'text/event-stream' }],
+  ['GET', '/v1/plans/p/revisions', 'searches', {}],
+  ['GET', '/v1/plans/p/difference', 'searches', {}],
+  ['GET', '/v1/plans/p?asOf=2026-03-01T00:00:00Z', 'searches', {}],
+  ['POST', '/v1/plans/p/revisions/1/undo', 'searches', {}],
+])('%s %s counts among the %s of an organisation', async (method, path, what, headers) => {
+  const response = await send(method, path, undefined, headers);
+  expect(response.status).toBe(429);
+  expect(await response.json()).toMatchObject({ detail: expect.stringContaining(`0 open ${what}`) });
+});
+
+test('an import counts among those of its organisation until it ends', async () => {
+  const another = () => send('POST', '/v1/imports', planLine(unique()), { 'content-type': ndjson });
+  const dialogue = new Dialogue(`${api.url}/v1/imports`, await token(), planLine(unique()));
+  expect(shortAnswer(await dialogue.answer())).toBe('1 201 created');
+  expect((await another()).status).toBe(429);
+  dialogue.end();
+  expect(await dialogue.answer()).toBeUndefined();
+  expect(await (await another()).json()).toMatchObject({ status: 201 });
 });

@@ -1,0 +1,23 @@
+import { expect, test } from 'bun:test';
+import { SharedLimit } from '../limits/shared-limit.ts';
+import type { Context } from './context.ts';
+import { acquireSlot } from './limits.ts';
+
+test('each organisation and each administrator has its own slots, until its client disconnects', () => {
+  const exports = new SharedLimit({ maxPerCaller: 1, maxTotal: 3 });
+  const context = { hasOrgs: true, limits: { exports } } as Context;
+  const connection = new AbortController();
+  const acquire = (org: string, subject: string, ...scopes: string[]) => {
+    const principal = { org, subject, issuer: 'i', scopes: new Set(scopes), expiresAtS: 0 };
+    return acquireSlot(context, 'exports', { principal, signal: connection.signal });
+  };
+  const failure = (code: string) => expect.objectContaining({ code, retryAfterS: 5 });
+  acquire('a', 'one');
+  expect(() => acquire('a', 'two')).toThrow(failure('too-many-requests'));
+  acquire('a', 'two', 'plans:admin');
+  acquire('b', 'one');
+  expect(() => acquire('c', 'one')).toThrow(failure('unavailable'));
+  connection.abort();
+  acquire('a', 'too late');
+  expect(exports.total).toBe(0);
+});
