@@ -114,6 +114,13 @@ describe('a replacement', () => {
     expect(await readType(await put(before, plan, { 'if-match': 'x' }))).toBe('400 malformed-parameter');
     const other = planNumber(unique());
     expect(await readType(await put(before, other, { 'if-match': '*' }))).toBe('422 invalid-body');
+    const twice = { ...plan, planCostShares: { ...plan.planCostShares, objectId: plan.objectId } };
+    expect(await readType(await put(before, twice, { 'if-match': '*' }))).toBe('422 invalid-body');
+    const existing = await put(before, plan, { 'if-none-match': '*' });
+    expect([existing.headers.get('etag'), await existing.json()]).toMatchObject([
+      before.etag,
+      { status: 412, detail: expect.stringContaining('only creates') },
+    ]);
     expect(
       await readType(
         await call('PUT', `${path}-none`, { body: { ...plan, objectId: `${plan.objectId}-none` } }),
@@ -183,6 +190,12 @@ describe('a patch', () => {
     expect(await read(before.path)).toEqual({ etag: before.etag, body: before.plan });
   });
 
+  test('names the operation that has failed', async () => {
+    const operations = ['inNetwork', 'no'].map((value) => ({ op: 'test', path: '/planType', value }));
+    const response = await patch(await stored(), jsonPatch, operations, '*');
+    expect(await response.json()).toMatchObject({ status: 409, errors: [{ pointer: '/1' }] });
+  });
+
   test('must meet its precondition before its operations are applied', async () => {
     const before = await stored();
     const failing = [{ op: 'test', path: '/planType', value: 'no' }];
@@ -212,6 +225,12 @@ test('an object is returned with its children and the id of its plan', async () 
   }
   const headers = { 'if-none-match': etag };
   expect((await call('GET', `/v1/objects/${service?.objectId}`, { headers })).status).toBe(304);
+  for (const [refused, status] of [
+    [{ 'if-match': '"1"' }, 412],
+    [{ 'change-token': '9007199254740991' }, 400],
+  ] as const) {
+    expect((await call('GET', `/v1/objects/${service?.objectId}`, { headers: refused })).status).toBe(status);
+  }
 });
 
 describe('a read', () => {
@@ -239,7 +258,12 @@ describe('Prefer', () => {
     // The longest wait.
     expect(response.headers.get('preference-applied')).toBe('wait=30');
     expect(await indexingState(plan.objectId)).toBe('searchable');
-    const headers = { 'if-match': response.headers.get('etag') ?? '', prefer: 'wait=20' };
+    const headers = { 'if-match': '*', prefer: 'wait=20' };
+    for (const method of ['PUT', 'PATCH']) {
+      const body = { ...plan, planType: method };
+      const changed = await call(method, `/v1/plans/${plan.objectId}`, { body, headers });
+      expect([changed.status, changed.headers.get('indexing-state')]).toEqual([200, 'searchable']);
+    }
     const deleted = await call('DELETE', `/v1/plans/${plan.objectId}`, { headers });
     expect([deleted.status, deleted.headers.get('indexing-state')]).toEqual([204, 'searchable']);
   });
@@ -323,11 +347,27 @@ describe('Idempotency-Key', () => {
   });
 
   test('does not keep a program from changing a plan that sends one key with all requests', async () => {
-    const { path } = await stored();
+    const [{ plan, path }, other] = [await stored(), await stored()];
     const headers = { 'if-match': '*', 'idempotency-key': 'always' };
-    for (const planType of ['a', 'b', 'a', 'b']) {
-      const response = await call('PATCH', path, { body: { planType }, headers });
-      expect([response.status, await response.json()]).toMatchObject([200, { planType }]);
+    for (const method of ['PUT', 'PATCH']) {
+      for (const planType of ['a', 'b', 'a', 'b']) {
+        const body = method === 'PUT' ? { ...plan, planType } : { planType };
+        expect((await call(method, path, { body, headers })).status).toBe(200);
+        expect((await read(path)).body).toEqual({ ...plan, planType });
+      }
     }
+    // Another condition makes it another request, and so does another plan.
+    const outdated = { body: { planType: 'b' }, headers: { ...headers, 'if-match': '"1"' } };
+    expect((await call('PATCH', path, outdated)).status).toBe(412);
+    for (const each of [path, other.path]) {
+      expect((await call('DELETE', each, { headers })).status).toBe(204);
+      expect((await call('GET', each)).status).toBe(404);
+    }
+  });
+
+  test('that is empty repeats nothing', async () => {
+    const { path } = await stored();
+    const remove = () => call('DELETE', path, { headers: { 'if-match': '*', 'idempotency-key': '' } });
+    expect([(await remove()).status, (await remove()).status]).toEqual([204, 404]);
   });
 });

@@ -19,6 +19,7 @@ test('a read with a matching If-None-Match is 304', async () => {
     const response = await read(condition);
     expect(response.status).toBe(304);
     expect(response.headers.get('etag')).toBe(etag);
+    expect(response.headers.get('cache-control')).toBe('private, no-cache');
     expect(await response.text()).toBe('');
   }
   expect((await read('"1"')).status).toBe(200);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'bun:test';
 import type { components } from '../../src/routes/generated/types.ts';
 import { importAll } from '../support/imports.ts';
-import { api, call, token } from '../support/planbase.ts';
+import { api, authorize, call, token } from '../support/planbase.ts';
 import { type Plan, planNumber, unique } from '../support/plans.ts';
 
 const otherToken = await token({ org: 'other.example' });
@@ -85,5 +85,23 @@ describe("another organisation's objectIds", () => {
       expect(answer[0]).toBe(404);
       expect(answer).toEqual(await send(free.objectId));
     }
+  });
+});
+
+test.each([
+  ['PUT', 'invalid-body'],
+  ['PATCH', 'invalid-result'],
+])('%s moves no plan to another organisation, even for an administrator', async (method, code) => {
+  const plan = planNumber(unique());
+  expect((await call('POST', '/v1/plans', { body: plan })).status).toBe(201);
+  const body = JSON.stringify(plan).replaceAll('example.com', 'other.example');
+  const move = async (scope: string) => {
+    const headers = { 'if-match': '*', ...(await authorize({ scope })) };
+    return (await call(method, `/v1/plans/${plan.objectId}`, { body, headers })).json();
+  };
+  expect(await move('plans:write')).toMatchObject({ status: 403, type: 'urn:planbase:problem:foreign-org' });
+  expect(await move('plans:write plans:admin')).toMatchObject({
+    type: `urn:planbase:problem:${code}`,
+    errors: [{ pointer: '/_org', detail: 'cannot be changed' }],
   });
 });

@@ -60,6 +60,8 @@ describe('creating a plan', () => {
       expect(created.status).toBe(201);
       const read = await call('GET', created.headers.get('location') ?? '');
       expect(await read.json()).toEqual(plan);
+      const object = await call('GET', `/v1/objects/${plan.planCostShares.objectId}`);
+      expect(object.headers.get('link')).toBe(`<${created.headers.get('location')}>; rel="up"`);
     }
   });
 });

@@ -79,7 +79,40 @@ test('an idempotency key does not store rejections', async () => {
   const idempotency = { key: 'k', fingerprint: 'f', owner: 'o' };
   await create('p', { body: '{"a":1}' });
   expect(await send('p', { operation: 'create', idempotency })).toEqual({ outcome: 'already-exists' });
+  const equal = await send('p', { operation: 'create', idempotency, body: '{"a":1}' });
+  expect(equal.outcome).toBe('unchanged');
   expect(await store.redis.exists('{planbase}:idempotency:o:k')).toBe(0);
   await remove('p');
   expect(await send('p', { operation: 'create', idempotency })).toMatchObject({ created: true });
+});
+
+test('an idempotency key stores for a day that a replacement has changed nothing', async () => {
+  const idempotency = { key: 'k', fingerprint: 'f', owner: 'o' };
+  const same = { operation: 'replace', ifMatch: '*', idempotency } as const;
+  const revision = await create('p');
+  expect(await send('p', same)).toEqual({ outcome: 'unchanged', revision });
+  await replace('p', { body: '{"a":1}' });
+  expect(await send('p', same)).toEqual({ outcome: 'unchanged', revision, replayed: true });
+  expect(await store.redis.ttl('{planbase}:idempotency:o:k')).toBeWithin(86_000, 86_401);
+});
+
+test('only the newest 100 000 idempotency keys of an organisation are kept', async () => {
+  const write = (key: string) => create(key, { idempotency: { key, fingerprint: 'f', owner: 'o' } });
+  const kept = () => store.redis.exists('{planbase}:idempotency:o:a');
+  await write('a');
+  const fill = "for i = 1, 99998 do redis.call('ZADD', KEYS[1], ARGV[1], i) end";
+  await store.redis.eval(fill, 1, '{planbase}:idempotency-keys:o', Number.MAX_SAFE_INTEGER);
+  await write('b');
+  expect(await kept()).toBe(1);
+  await write('c');
+  expect(await kept()).toBe(0);
+});
+
+test('a write cannot take the objects of another plan, and is told the first 100 of them', async () => {
+  const objects = Array.from({ length: 101 }, (_, i) => `c${i}`);
+  await create('p', { objects: ['p', ...objects] });
+  await create('q');
+  const taking = { operation: 'patch', ifMatch: '*', body: '{"a":1}', objects: ['q', ...objects] } as const;
+  const clashes = objects.slice(0, 100).map((objectId) => ({ objectId, owner: 'p' }));
+  expect(await send('q', taking)).toEqual({ outcome: 'object-owned', clashes });
 });
