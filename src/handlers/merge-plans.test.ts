@@ -67,23 +67,34 @@ test('a side without changes takes those of the other', () => {
 
 test.each<Partial<Schemas['Benefit']>>([
   { covered: false },
+  { coinsurance: 0.2 },
   { per: 'day' },
   { deductibleApplies: 'first' },
-  { text: 'ten' },
-])('%j is not mixed with the price of the other side', (change) => {
-  const theirs = makePlan({ a: { copay: 20 } });
+  { text: 'Ask us' },
+])('%j and another copay are a conflict, because both change the price', (change) => {
+  const theirs = makePlan({ a: { copay: 11 } });
   const merged = mergePlans(
     makePlan({ a: { copay: 10 } }),
     makePlan({ a: { copay: 10, ...change } }),
     theirs,
   );
-  expect(merged).toEqual({ plan: theirs, conflicts: [expect.objectContaining({ path: '/benefits/a' })] });
+  expect([merged.plan, merged.conflicts.map(({ path }) => path)]).toEqual([theirs, ['/benefits/a']]);
 });
 
-test('the same new price on both sides is no conflict, and a stated copay of the plan stays', () => {
+test('the same new price on both sides is no conflict', () => {
+  const theirs = makePlan({ a: { copay: 11, notes: 'New' } });
+  const merged = mergePlans(makePlan({ a: { copay: 10 } }), makePlan({ a: { copay: 11 } }), theirs);
+  expect(merged).toEqual({ plan: theirs, conflicts: [] });
+});
+
+test('keeps a copay of the plan that does not follow from its benefits', () => {
   const base = makePlan({ a: { copay: 10 } });
-  const planCostShares = { ...base.planCostShares, copay: 99 };
-  const mine = makePlan({ a: { copay: 20, notes: 'Mine' } });
-  const theirs = makePlan({ a: { copay: 20 } }, { planCostShares });
-  expect(mergePlans(base, mine, theirs)).toEqual({ plan: { ...mine, planCostShares }, conflicts: [] });
+  const mine = { ...base, planCostShares: { ...base.planCostShares, copay: 5 } };
+  expect(mergePlans(base, mine, makePlan({ a: { copay: 20 } })).plan.planCostShares.copay).toBe(5);
+});
+
+test('a list with the same code twice is a conflict as a whole', () => {
+  const withCopays = (a: number, b: number) => makePlan({ a: { copay: a }, b: { code: 'a', copay: b } });
+  const { plan, conflicts } = mergePlans(withCopays(1, 2), withCopays(3, 2), withCopays(1, 4));
+  expect([plan, conflicts.map(({ path }) => path)]).toEqual([withCopays(1, 4), ['/benefits']]);
 });
