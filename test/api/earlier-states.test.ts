@@ -60,6 +60,17 @@ describe('the difference', () => {
     ]);
   });
 
+  test('compares a plan with another one', async () => {
+    const { path, objectId, second } = await createAndPatch();
+    const other = planNumber(unique());
+    const revision = Number((await call('POST', '/v1/plans', { body: other })).headers.get('change-token'));
+    const sides = { from: { objectId: other.objectId, revision }, to: { objectId, revision: second } };
+    expect(await get(`${path}/difference?with=${other.objectId}`)).toEqual([
+      200,
+      { ...sides, changes: copay(23, 24), isComplete: true },
+    ]);
+  });
+
   test('says what is missing, or contradictory', async () => {
     const plan = planNumber(unique());
     await call('POST', '/v1/plans', { body: plan });
@@ -69,6 +80,7 @@ describe('the difference', () => {
       ['to=9007199254740991', 404, 'The plan did not exist at revision `to`.'],
       ['with=unknown', 404, 'There is no plan with the objectId in `with`.'],
       ['with=unknown&from=1', 400, '`with` compares two plans as they are now.'],
+      ['with=unknown&to=1', 400, '`with` compares two plans as they are now.'],
       ['from=x', 400, 'Fix the parameters'],
     ] as const) {
       const problem = { detail: expect.stringContaining(detail) };
@@ -101,6 +113,8 @@ describe('undoing a revision', () => {
     await change(path, { planType: 'even later' });
     const again = await undo(path, second, headers);
     expect([again.response.headers.get('idempotency-replayed'), again.result]).toEqual(['true', result]);
+    // With another revision, the key repeats nothing.
+    expect(await undo(path, last, headers)).toMatchObject({ result: [412, {}] });
     expect(await undo(path, second, { 'if-match': `"${last}"` })).toMatchObject({ result: [412, {}] });
     expect(await undo(path, second)).toMatchObject({ result: [428, {}] });
   });

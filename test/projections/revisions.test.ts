@@ -1,7 +1,13 @@
 import { expect, test } from 'bun:test';
+import { openSearch } from '../../src/es/client.ts';
+import { readNewest } from '../../src/es/history-index.ts';
+import type { Context } from '../../src/handlers/context.ts';
+import { findEarlier, findRevision } from '../../src/handlers/revisions.ts';
+import { Waits } from '../../src/store/indexing/waits.ts';
 import { walk } from '../support/pages.ts';
-import { authorize, call, search } from '../support/planbase.ts';
+import { authorize, call, elasticsearch, search } from '../support/planbase.ts';
 import { type Plan, planNumber, unique } from '../support/plans.ts';
+import { startRedis } from '../support/redis.ts';
 import { startApi } from '../support/role.ts';
 
 interface Revision {
@@ -60,6 +66,54 @@ test('successive owners of a plan see only their own revisions', async () => {
   expect([await readThen(), await readThen(asOther), await readThen(asAdmin)]).toEqual([200, 404, 200]);
 });
 
+test('revisions that the stream has dropped are read from the history, by their organisation only', async () => {
+  const plan = planNumber(unique());
+  const [first, deleted, last] = [await create(plan), await remove(plan), await create(plan)].map(Number);
+  await walk(toPath(plan), { 'change-token': `${last}` });
+  // The stream of the instance still has them, so they are read next to an empty one.
+  const { store } = await startRedis();
+  const history = openSearch([elasticsearch], 60_000);
+  const context = { store, search: history, waits: new Waits(store), searchTimeoutMs: 30_000 } as Context;
+  const own = { org: 'example.com', all: false };
+  const other = { org: 'other.example', all: false };
+  const admin = { ...other, all: true };
+  const read = (caller: typeof own, revision = first, id = plan.objectId) =>
+    findRevision(context, caller, id, revision);
+  const readEarlier = (caller: typeof own) =>
+    findEarlier(context, caller, plan.objectId, { before: undefined }, new AbortController().signal);
+  for (const caller of [own, admin]) {
+    expect(JSON.parse((await read(caller))?.body ?? '')).toEqual(plan);
+    expect(await read(caller, first, 'another')).toBeUndefined();
+    expect(await readEarlier(caller)).toBe(last);
+  }
+  expect(await read(own, deleted)).toMatchObject({ operation: 'delete' });
+  expect([await read(other), await readEarlier(other)]).toEqual([undefined, undefined]);
+
+  // Revisions before the first one of a Redis belong to data that was lost.
+  await store.redis.hset(store.names.state, 'born', `${last}`);
+  expect([await read(own), (await read(own, last))?.revision, await readEarlier(own)]).toEqual([
+    undefined,
+    last,
+    last,
+  ]);
+  await store.redis.hincrby(store.names.state, 'born', 1);
+  expect(await readEarlier(own)).toBeUndefined();
+});
+
+test('the history tells a recovery the newest revision of each plan, and whether it is a deletion', async () => {
+  const [gone, back] = [planNumber(unique()), planNumber(unique())];
+  await create(gone);
+  await create(back);
+  await remove(back);
+  const [deleted, created] = [await remove(gone), await create(back)];
+  await walk(toPath(back), { 'change-token': created });
+  const newest = (await Array.fromAsync(readNewest(openSearch([elasticsearch], 60_000)))).flat();
+  expect([gone, back].map(({ objectId }) => newest.find(({ plan }) => plan === objectId))).toEqual([
+    { plan: gone.objectId, revision: Number(deleted), isDeletion: true },
+    { plan: back.objectId, revision: Number(created), isDeletion: false },
+  ]);
+});
+
 test('revisions of other plans and of other organisations are 404', async () => {
   const plan = planNumber(unique());
   const revision = await create(plan);
@@ -78,7 +132,11 @@ test('rejects a cursor of another list', async () => {
   const headers = { 'change-token': await remove(plan) };
   const response = await call('GET', `${toPath(plan)}?limit=1`, { headers });
   const next = /<(.+)>/.exec(response.headers.get('link') ?? '')?.[1] ?? '';
-  expect((await call('GET', next)).status).toBe(200);
+  const rest = await call('GET', next);
+  expect([rest.headers.get('link'), await rest.json()]).toMatchObject([
+    null,
+    { items: [{ operation: 'create' }] },
+  ]);
   const { searchParams } = new URL(next, 'http://localhost');
   const elsewhere = `${toPath(planNumber(unique()))}?cursor=${searchParams.get('cursor')}`;
   for (const path of [elsewhere, `${toPath(plan)}?cursor=AAAA`, `${toPath(plan)}?cursor=%C3%A4`]) {

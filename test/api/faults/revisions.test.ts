@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { touch } from '../../../src/store/indexing/projection.ts';
 import { importAll, planLine, readLines } from '../../support/imports.ts';
 import { startIssuer } from '../../support/issuer.ts';
 import { startRedis } from '../../support/redis.ts';
@@ -91,4 +92,16 @@ test.each([
     problem: { detail: expect.stringContaining('"delete": "OBJECT-ID"') },
   });
   expect(answer?.problem?.errors).toContainEqual(expect.objectContaining({ pointer }));
+});
+
+test('a revision that only repeats a plan for the index is a repair', async () => {
+  const [{ objectId: plan = '', etag = '' } = {}] = await send([planLine('repaired')], 'keep');
+  expect(await touch(redis.store, { plan, revision: etag.slice(1, -1) }, 0)).toBe(true);
+  const { revision } = JSON.parse((await exportAll()).at(-1) ?? '');
+  const headers = { authorization: `Bearer ${bearer}` };
+  const response = await fetch(`${api.url}/v1/plans/${plan}/revisions/${revision}`, { headers });
+  expect(await response.json()).toMatchObject({
+    operation: 'repair',
+    plan: JSON.parse(planLine('repaired')),
+  });
 });
