@@ -28,10 +28,18 @@ test('an export has all plans of the organisation byte for byte, and a Change-To
   const admin = await token({ org: 'other.example', scope: 'plans:read plans:admin' });
   expect(await (await read('GET', '', admin)).text()).toContain(plans.join('\n'));
 
-  const marked = (await (await read('GET', '?hasMarks=true')).text()).trimEnd().split('\n');
+  const withMarks = await read('GET', '?hasMarks=true');
+  const marked = (await withMarks.text()).trimEnd().split('\n');
   const mark = JSON.parse(marked.at(-1) ?? '');
   expect(mark).toEqual({ token: expect.any(String), complete: true });
-  expect(await (await read('GET', `?from=${mark.token}`)).text()).toBe('');
+  // A continued export ends where it would have ended: later writes are in the feed after its Change-Token.
+  const later = JSON.stringify(planNumber(unique())).replaceAll('example.com', org);
+  expect(await importAll(`${api}/v1/imports`, bearer, later)).toMatchObject([{ status: 201 }]);
+  const rest = await read('GET', `?from=${mark.token}`);
+  expect([rest.headers.get('change-token'), await rest.text()]).toEqual([
+    withMarks.headers.get('change-token'),
+    '',
+  ]);
 });
 
 test.each(['1', '9007199254740991.1', '1.2', 'v2.x'])('an invalid mark is 400: %s', async (from) => {

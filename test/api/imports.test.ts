@@ -75,6 +75,23 @@ describe('importing', () => {
     expect(await read.json()).toEqual(JSON.parse(changed));
   });
 
+  test('writes the lines of one plan in their order', async () => {
+    const [a, b] = [planNumber(unique()), planNumber(unique())];
+    const lines = [
+      a,
+      { revision: 0, plan: { ...a, planType: 'another' } },
+      { revision: 0, plan: b, surplus: 1 },
+      { revision: 0, plan: b },
+    ];
+    const answers = await importAll(replace, bearer, lines.map((line) => JSON.stringify(line)).join('\n'));
+    expect(answers.map(shortAnswer)).toEqual([
+      '1 201 created',
+      '2 409 already-exists',
+      '3 422 invalid-body',
+      '4 201 created',
+    ]);
+  });
+
   test('with hasToken=true ends with a token with which searches find all of its writes', async () => {
     const planType = unique();
     const [deleted, equal, ...plans] = Array.from({ length: 100 }, () => ({
@@ -102,6 +119,10 @@ describe('importing', () => {
       return found.status !== 503;
     });
     expect(await found?.json()).toMatchObject({ total: 99 });
+    // Equal plans count too, whichever is last: they may not be searchable yet.
+    const repeated = [plans[0], equal].map((line) => JSON.stringify(line)).join('\n');
+    const again: unknown[] = await importAll(`${keep}?hasToken=true`, bearer, repeated);
+    expect(again.at(-1)).toEqual({ token: JSON.parse(answers[0]?.etag ?? '') });
   });
 
   test('returns the result of a line before the next one is sent', async () => {
