@@ -72,6 +72,9 @@ test('event streams of all processes have every change once and in order', async
   await create(here.url, last);
   const expected = await revisionsAfter(since);
   for (const found of await Promise.all(reading)) expect(readRevisions(found)).toEqual(expected);
+  // A page may have more changes than one read of Redis.
+  const { items } = await page(here.url, `/v1/changes?since=${since}&limit=140`);
+  expect(readRevisions(items)).toEqual(expected.slice(0, 140));
   console.log(`${expected.length} changes, to each of ${listeners.length} listeners`);
 });
 

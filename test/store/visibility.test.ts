@@ -122,6 +122,10 @@ test('a deleted plan is in the feed, but not in the export', async () => {
   const { changes } = await read(caller, created);
   expect(changes).toMatchObject([{ operation: 'delete', plan: 'leaves', body: undefined }]);
   expect(await exportAll(caller)).toEqual([]);
+  // Memory that is no longer confirmed cannot tell that nothing has changed.
+  const stale = new Feed(store, megabyte);
+  stale.restart({ run: [], plans: [], position: created, sentMs: Number.NEGATIVE_INFINITY });
+  expect(await stale.read(caller, created, { changes: 1, bytes: megabyte })).toMatchObject({ changes });
 });
 
 test('detects an invalid position for every caller', async () => {
