@@ -87,7 +87,7 @@ const nested = (query: Query, more: object = {}): Query => ({
 export const soldInPartOf = (county: string): Query =>
   nested({ prefix: { 'premiums.places': `${county}/` } });
 
-/** Selects plans that a household can buy; each hit then has its premium. */
+/** Selects plans that a household can buy; each hit then has its premium. If several apply, the highest counts. */
 export function sellablePlans(household: Household): readonly Query[] {
   const { people, maxPremium } = household;
   if (people.length === 0) return [nested(findPremiums(household))];
@@ -107,7 +107,8 @@ export function sellablePlans(household: Household): readonly Query[] {
       min_score: 1e-30,
     },
   };
-  return [all, nested(cheap)];
+  const expensive = { bool: { filter: [findPremiums(household)], must_not: [cheap] } };
+  return [all, { bool: { must_not: [nested(expensive)] } }];
 }
 
 /** Beyond all amounts: plans without a yearly limit come last. */
@@ -129,7 +130,7 @@ function toCost(household: Household, cost: Cost): Query {
 
 /** Gives each plan its cost in cents as the score to sort by. */
 export const costOrder = (household: Household, cost: Cost): Query =>
-  nested(toCost(household, cost), { score_mode: 'min' });
+  nested(toCost(household, cost), { score_mode: 'max' });
 
 interface PremiumHit {
   readonly _score?: number | null;

@@ -21,6 +21,8 @@ const premiums = {
       prices: { '0': 800 },
       lastAge: 63,
     },
+    // Of two prices in one place, the higher one counts.
+    { ratingArea: 3, counties: [whole], prices: { '0': 1 }, lastAge: 63 },
   ],
   Family: [
     {
