@@ -31,7 +31,7 @@ export const messageSettings = {
     'SWEEP_EVERY_MS',
     integer(10, 5_000),
     5_000,
-    'interval of the sweeper, and maximum time after which an idle search consumer looks for requested writes. Also the interval, of at least 2 s, at which processes check for missing indices, requested rebuilds and a changed store id, and trim the stream',
+    'interval of the sweeper, and maximum time after which an idle search consumer looks for requested writes. Also the interval, of at least 2 s, at which processes check for missing indices, requested rebuilds and a changed store id',
   ),
   sweepAfterMs: setting(
     'SWEEP_AFTER_MS',

@@ -4,7 +4,7 @@ import { maxBatchChanges } from '../consumers/queues/announcements.ts';
 import { announce, type Broker } from '../consumers/queues/broker.ts';
 import { type Lane, maxQuickBytes } from '../consumers/queues/topology.ts';
 import { type StallDeps, StallReporter } from '../consumers/stall-reporter.ts';
-import { checkEveryMs, delay } from '../delay.ts';
+import { delay } from '../delay.ts';
 import { toReason } from '../error-reason.ts';
 import { failpoint } from '../failpoint.ts';
 import type { RelayMeter } from '../metrics/relay.ts';
@@ -40,6 +40,7 @@ import { recordSpans } from '../tracing/trace.ts';
 const maxChanges = 512;
 const gatherMs = 40;
 const blockMs = 1_000;
+const maintenanceEveryMs = 2_000;
 const retireAfterMs = 3_600_000;
 const maxBackoffMs = 2_000;
 /** Maximum number of pending plans with which an organisation may use the quick lane. */
@@ -60,7 +61,6 @@ export interface RelayDeps extends StallDeps {
   readonly broker: Broker;
   /** Names this process in the consumer group. */
   readonly name: string;
-  readonly sweepEveryMs: number;
   readonly streamKeepMs: number;
   readonly streamBytes: number;
   /** Changes that another relay has held for longer are taken over. */
@@ -93,7 +93,7 @@ export async function relay(deps: RelayDeps, signal: AbortSignal): Promise<void>
           );
           relaying.recordTakeover(inFlight.length);
         }
-        maintenanceDueMs = performance.now() + checkEveryMs(deps);
+        maintenanceDueMs = performance.now() + maintenanceEveryMs;
       }
       if (inFlight.length === 0)
         inFlight = await failpoint('relay.read', () => readNew(store, blocking, name, maxChanges, blockMs));

@@ -34,7 +34,6 @@ test('a relay does not take over its own changes during an outage of the broker'
       ...{ store, blocking, broker, relaying, name: 'relay', logger: store.logger },
       ...{
         pauses: measurePauses(metrics),
-        sweepEveryMs: 100,
         streamKeepMs: 60_000,
         streamBytes: 1_000_000,
         takeOverAfterMs: 100,

@@ -74,7 +74,11 @@ export interface RecordedStore extends Recording, Stack, AsyncDisposable {}
 
 /** Restores a recorded store under names of its own. */
 export async function restore(file: string): Promise<RecordedStore> {
-  const stack = await openStack({ OUTDATED_INDEX: 'rebuild', DEAD_LETTER_EVERY_MS: '100' });
+  const stack = await openStack({
+    OUTDATED_INDEX: 'rebuild',
+    DEAD_LETTER_EVERY_MS: '100',
+    SWEEP_EVERY_MS: '500',
+  });
   try {
     const recording = await load(file, stack.redis.store);
     return { ...stack, ...recording, [Symbol.asyncDispose]: stack.stop };
