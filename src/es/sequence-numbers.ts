@@ -100,7 +100,10 @@ interface Sums {
   };
 }
 
-/** Matches the documents that are routed by one of the plans, and whose revision is the version of all that have it. */
+/**
+ * Matches the documents whose revision is the version of all that have it, and whose routing is one of the plans. It may
+ * be another one than their own: routings cannot be aggregated.
+ */
 function toOwn({ plans, revisions }: Sums): Query {
   const revision = revisions.buckets.flatMap(({ key, versions: { min, max } }) =>
     min === key && max === key ? [key] : [],

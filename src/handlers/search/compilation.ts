@@ -84,16 +84,15 @@ export class Compilation {
 
   /**
    * Restricts the outermost query. Benefits are hits only if the search names their relation, or nothing else can match:
-   * clients that were written before there were benefits know no such hits.
+   * clients that were written before there were benefits know no such hits. If hits need children, none is a benefit
+   * anyway, and the search is faster without them.
    */
   scopeHits(query: Query, needs: { readonly benefits: boolean; readonly children: boolean }): Query {
     const hasBenefits = this.#hasBenefits || needs.benefits;
     if (hasBenefits && !needs.children) return this.scope(query);
-    for (const at of hasBenefits ? [] : this.#ofBenefits)
-      this.fault(
-        at,
-        'needs benefits, which are not among the hits: add {"term":{"relation":"benefit"}} to the query',
-      );
+    const detail =
+      'needs benefits, which are not among the hits: add {"term":{"relation":"benefit"}} to the query';
+    if (!hasBenefits) for (const at of this.#ofBenefits) this.fault(at, detail);
     // Elasticsearch caches the two as one clause. A term that most documents have is slow, and never cached.
     const filter = [...(this.visible === undefined ? [] : [this.visible]), withoutBenefits];
     return { bool: { must: [query], filter: [{ bool: { filter } }] } };
