@@ -62,19 +62,3 @@ export async function withLease(
     if (wasHeld) await releaseLease(lease);
   }
 }
-
-/** Returns a lease that asks at most every third of its duration, because each renewal writes to disk. */
-export function askSeldom({ take, leaseMs }: Lease): Lease {
-  let isHeld = false;
-  let askedMs = Number.NEGATIVE_INFINITY;
-  return {
-    leaseMs,
-    async take(ms) {
-      const nowMs = performance.now();
-      if (ms === leaseMs && nowMs < askedMs + leaseMs / 3) return isHeld;
-      isHeld = await take(ms);
-      askedMs = nowMs;
-      return isHeld;
-    },
-  };
-}

@@ -4,7 +4,7 @@ import { failpoint } from '../failpoint.ts';
 import type { Logger } from '../log.ts';
 import type { Store } from '../store/connection.ts';
 import { takeLease } from '../store/indexing/changes.ts';
-import { askSeldom, keepLease, releaseLease } from '../with-lease.ts';
+import { keepLease, releaseLease } from '../with-lease.ts';
 
 /** A process that may hold a lease. */
 export interface Holder {
@@ -27,15 +27,15 @@ export async function runUnderLease(
   round: () => Promise<void>,
 ): Promise<void> {
   const take = (ms: number) => failpoint('drift.lease', () => takeLease(store, lease, name, ms));
-  const seldom = askSeldom({ take, leaseMs });
+  const held = { take, leaseMs };
   while (!signal.aborted) {
     await untilNext(everyMs, signal);
     if (signal.aborted) break;
     try {
-      await keepLease(seldom, signal, round);
+      await keepLease(held, signal, round);
     } catch (error) {
       logger.warn({ lease, reason: toReason(error) }, 'round failed, retrying');
     }
   }
-  await releaseLease(seldom);
+  await releaseLease(held);
 }
