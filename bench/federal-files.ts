@@ -74,10 +74,9 @@ function identify(plan: number) {
 
 const toId = (plan: number) => `${identify(plan).standardId}-0${(plan % variants) + 1}`;
 
-/** Yields the file of plans. Each `turn` has other ones. */
-export function* planRows(turn = 0): Generator<string> {
+function* planRows(): Generator<string> {
   yield `${planColumns}\n`;
-  for (let plan = turn * federal.plans; plan < (turn + 1) * federal.plans; plan++) {
+  for (let plan = 0; plan < federal.plans; plan++) {
     const metal = pick(metals, plan >> 1);
     const { state, issuer, standardId } = identify(plan);
     yield [

@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Redis } from 'ioredis';
 import { table } from '../local/print.ts';
+import { planNumber, unique } from '../test/support/plans.ts';
 import type { Bench, Place } from './bench.ts';
-import { federal, planRows, writeFederalFiles } from './federal-files.ts';
+import { federal, writeFederalFiles } from './federal-files.ts';
 import { cpuUsOfTrees } from './harness/cpu.ts';
 import { createPlan, openRedis, untilProjected } from './plans.ts';
 
@@ -25,14 +26,15 @@ export const importBenches: readonly Bench[] = [
   },
   {
     name: 'growth',
-    about: `${turns} imports of ${federal.plans} plans without benefits, one after the other`,
+    about: `${turns} imports of ${federal.plans} example plans, which have no benefits, one after the other`,
     async run(place) {
       const [folder, redis] = [await makeFolder(place), openRedis(place)];
       await untilCopied(place);
       const facts: Fact[] = [];
       for (let turn = 0; turn < turns; turn++) {
-        const file = join(folder, `plans-${turn}.csv`);
-        await Bun.write(file, [...planRows(turn)].join(''));
+        const file = join(folder, `plans-${turn}.ndjson`);
+        const plans = Array.from({ length: federal.plans }, () => JSON.stringify(planNumber(unique())));
+        await Bun.write(file, plans.join('\n'));
         const [, [, seconds]] = await measureImport(place, redis, [file]);
         facts.push([`up to ${(turn + 1) * federal.plans} plans, searchable`, seconds, 's']);
       }
