@@ -126,7 +126,9 @@ function replay(run: Run): Written[] {
     if (last === undefined) throw new Error('there is no world');
     // A write without a change has the revision of the existing plan and is checked like a read. Its response may come
     // before that of the write with this revision.
-    const event = writes.find((each) => isCorrect(last.world, each, run.makeBody)) ?? writes[0];
+    const possible = writes.filter((each) => isCorrect(last.world, each, run.makeBody));
+    // One with the former entity tag would have been refused afterwards.
+    const event = possible.find(({ condition }) => condition !== '*') ?? possible[0] ?? writes[0];
     if (event === undefined || event.step.kind === 'read') continue;
     const { status, body } = predict(last.world, event, run.makeBody);
     expect({ event, status: event.status }).toEqual({ event, status });
