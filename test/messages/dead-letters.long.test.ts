@@ -1,32 +1,16 @@
-import { afterEach, expect, test } from 'bun:test';
-import type { components } from '../../src/routes/generated/types.ts';
-import { requeue, send } from '../support/broker.ts';
+import { expect, test } from 'bun:test';
+import { requeue } from '../support/broker.ts';
 import { readDocument } from '../support/indices.ts';
 import { startPlanbase, waitMs, writePoison } from '../support/own-planbase.ts';
 import { until } from '../support/planbase.ts';
 import { listIds, type Plan } from '../support/plans.ts';
-
-type Schemas = components['schemas'];
+import { useLetters } from './letters.ts';
 
 // Otherwise, claims of rejected plans would store dead letters before their messages become some.
 const planbase = await startPlanbase({ SWEEP_AFTER_MS: '60000' });
 const { deadLetters, names, request, roles } = planbase;
 
-afterEach(async () => {
-  for (const { deadLetterId } of await deadLetters())
-    await request('DELETE', `/v1/dead-letters/${deadLetterId}`);
-});
-
-const untilStored = (count: number, query?: string) =>
-  until(`there are ${count} dead letters`, waitMs, async () => {
-    // If this fails, it shows the letters.
-    expect(await deadLetters(query)).toHaveLength(count);
-    return true;
-  });
-const read = async (id = '') =>
-  (await (await request('GET', `/v1/dead-letters/${id}`)).json()) as Schemas['DeadLetter'];
-const sendUnreadable = (queue: string, content: string | Buffer) =>
-  send(queue, Buffer.from(content), { contentType: 'application/json' }, planbase.rabbitmqUrl);
+const { untilStored, read, sendUnreadable } = useLetters(planbase);
 
 test('redriving an old message restores neither an old version nor a deleted plan', async () => {
   const [changed, deleted] = [await writePoison(planbase), await writePoison(planbase)];

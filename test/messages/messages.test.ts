@@ -1,13 +1,13 @@
-import { afterEach, describe, expect, test } from 'bun:test';
+import { describe, expect, test } from 'bun:test';
 import { toEndpoints } from '../../local/endpoints.ts';
 import { findFaults } from '../../local/external.ts';
 import { openInstance } from '../../local/instance.ts';
 import type { components } from '../../src/routes/generated/types.ts';
-import { send } from '../support/broker.ts';
 import { blockIndex, rejectIndexContent } from '../support/indices.ts';
 import { scrape } from '../support/metrics.ts';
 import { newPlan, startPlanbase, waitMs, writePoison } from '../support/own-planbase.ts';
 import { until } from '../support/planbase.ts';
+import { useLetters } from './letters.ts';
 
 type Schemas = components['schemas'];
 
@@ -26,21 +26,7 @@ const untilGauge = (name: string, count: number) =>
 
 // First, while there are no other letters.
 describe('dead letters of unreadable messages', () => {
-  afterEach(async () => {
-    for (const { deadLetterId } of await deadLetters())
-      await request('DELETE', `/v1/dead-letters/${deadLetterId}`);
-  });
-
-  const untilStored = (count: number, query?: string) =>
-    until(`there are ${count} dead letters`, waitMs, async () => {
-      // If this fails, it shows the letters.
-      expect(await deadLetters(query)).toHaveLength(count);
-      return true;
-    });
-  const read = async (id = '') =>
-    (await (await request('GET', `/v1/dead-letters/${id}`)).json()) as Schemas['DeadLetter'];
-  const sendUnreadable = (queue: string, content: string | Buffer) =>
-    send(queue, Buffer.from(content), { contentType: 'application/json' }, planbase.rabbitmqUrl);
+  const { untilStored, read, sendUnreadable } = useLetters(planbase);
 
   test('an unreadable message is stored byte for byte, and can only be dropped', async () => {
     const bytes = Buffer.from([0x7b, 0xff, 0x00, 0x22]);
