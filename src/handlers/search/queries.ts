@@ -159,8 +159,8 @@ function compileInnerHits(
 export function needsBenefits(clause: Schemas['SearchQuery']): boolean {
   const { bool, exists, multi_match, match, match_phrase, term, terms, range, prefix } = clause;
   if (bool !== undefined) {
-    const { must = [], filter = [], should = [], minimum_should_match } = bool;
-    const required = [must, filter].flat() as Schemas['SearchQuery'][];
+    const { should = [], minimum_should_match } = bool;
+    const required = listRequired(bool);
     const choices = [should].flat() as Schemas['SearchQuery'][];
     const least = minimum_should_match ?? (required.length === 0 ? 1 : 0);
     return required.some(needsBenefits) || (least > 0 && choices.length > 0 && choices.every(needsBenefits));
@@ -172,6 +172,10 @@ export function needsBenefits(clause: Schemas['SearchQuery']): boolean {
 
 /** Whether only objects with children can match, which benefits are not. */
 export function needsChildren({ has_child, bool }: Schemas['SearchQuery']): boolean {
-  const required = [bool?.must ?? [], bool?.filter ?? []].flat() as Schemas['SearchQuery'][];
-  return has_child !== undefined || required.some(needsChildren);
+  return has_child !== undefined || (bool !== undefined && listRequired(bool).some(needsChildren));
+}
+
+/** Returns the clauses that every hit must match. */
+function listRequired({ must = [], filter = [] }: Schemas['BoolClause']): Schemas['SearchQuery'][] {
+  return [must, filter].flat() as Schemas['SearchQuery'][];
 }
