@@ -3,7 +3,7 @@ const only = (name, from, to, comment) => ({
   name,
   comment,
   severity: 'error',
-  from: { path: '^(src|generator|local|model)/', pathNot: from },
+  from: { path: '^(src|generator|local|cli|workshop|model)/', pathNot: from },
   to: { path: to },
 });
 
@@ -48,14 +48,14 @@ module.exports = {
     ),
     only(
       'jose-in-auth',
-      '^(src/auth|local)/|\\.test\\.ts$',
+      '^(src/auth|local|cli|workshop)/|\\.test\\.ts$',
       '^node_modules/jose/',
       'only src/auth verifies tokens',
     ),
     {
       name: 'nothing-imports-a-route',
       severity: 'error',
-      from: { path: '^src/', pathNot: '^src/(routes/|roles/api\\.ts$|handlers/|explore/|plan-files/)' },
+      from: { path: '^src/', pathNot: '^src/(routes/|roles/api\\.ts$|handlers/|explore/|plan-files/|plan/)' },
       to: { path: '^src/routes/' },
     },
     {
@@ -73,14 +73,14 @@ module.exports = {
       name: 'store-and-es-are-leaves',
       severity: 'error',
       from: { path: '^src/(store|es|auth)/' },
-      to: { path: '^src/(routes|handlers|relay|consumers|audit|drift)/' },
+      to: { path: '^src/(routes|handlers|relay|consumers|maintenance)/' },
     },
     {
       name: 'audit-compares-only',
       comment: 'it judges what the others do, and takes nothing from them but what a document is',
       severity: 'error',
-      from: { path: '^src/audit/' },
-      to: { path: '^src/(routes|handlers|relay|consumers|auth|roles)/' },
+      from: { path: '^src/maintenance/audit/' },
+      to: { path: '^src/(routes|handlers|relay|consumers|auth|roles|commands)/' },
     },
     {
       name: 'metrics-are-a-leaf',
@@ -92,11 +92,11 @@ module.exports = {
       name: 'generator-knows-no-plans',
       severity: 'error',
       from: { path: '^generator/' },
-      to: { path: '^(src|local|test|bench|model|contracts|load)/' },
+      to: { path: '^(src|local|cli|workshop|test|bench|model|contracts|load)/' },
     },
     only(
       'plan-files-in-clients',
-      '^(src/(plan-files|explore)|local)/',
+      '^(src/(plan|plan-files|explore)|local|cli|workshop)/',
       '^src/plan-files/',
       'only clients convert files: the service must not depend on what a file makes slow',
     ),
@@ -108,21 +108,21 @@ module.exports = {
       to: {
         path: '^(src/|node:)|^[a-z_/]+$',
         pathNot:
-          '^src/(plan-files/|handlers/(merge-plans|plan-difference|patch/json)\\.ts$|store/canonical\\.ts$|(states|explained-error|error-reason)\\.ts$|routes/generated/types\\.ts$)',
+          '^src/(plan-files/|plan/|json/|lib/(explained-error|error-reason)\\.ts$|routes/generated/types\\.ts$)',
       },
     },
     {
       name: 'production-knows-no-workbench',
       severity: 'error',
       from: { path: '^src/', pathNot: '\\.test\\.ts$' },
-      to: { path: '^(local|generator|test|bench|model)/' },
+      to: { path: '^(local|cli|workshop|generator|test|bench|model)/' },
     },
     {
       name: 'model-stands-alone',
       comment: 'the model tells what the code should do; it takes nothing from it',
       severity: 'error',
       from: { path: '^model/' },
-      to: { path: '^(src|generator|local)/' },
+      to: { path: '^(src|generator|local|cli|workshop)/' },
     },
   ],
   options: {

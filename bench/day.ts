@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import { call } from '../local/journal/api.ts';
+import { call } from '../local/api.ts';
 import { table } from '../local/print.ts';
 import type { Bench, Place } from './bench.ts';
 import { cpuUsOfTrees, machineCpuUs } from './harness/cpu.ts';

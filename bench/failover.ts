@@ -4,7 +4,7 @@ import { beginFailure, failureNames } from '../local/failover.ts';
 import { openInstance } from '../local/instance.ts';
 import { table } from '../local/print.ts';
 import { redisServers, untilWhole } from '../local/replicas.ts';
-import { createLogger } from '../src/log.ts';
+import { createLogger } from '../src/lib/log.ts';
 import { commit } from '../src/store/commit.ts';
 import { closeStore, openStore, type Store, untilReady } from '../src/store/connection.ts';
 import type { Bench } from './bench.ts';

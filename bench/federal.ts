@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { call, read } from '../local/journal/api.ts';
+import { call, read } from '../local/api.ts';
 import { table } from '../local/print.ts';
 import { residentMiB } from '../test/support/memory.ts';
 import type { Bench, Place } from './bench.ts';

@@ -1,6 +1,6 @@
 import { table } from '../local/print.ts';
 import { toDocument } from '../src/handlers/plan-document.ts';
-import { createLogger } from '../src/log.ts';
+import { createLogger } from '../src/lib/log.ts';
 import { type CommitRequest, commit } from '../src/store/commit.ts';
 import {
   type Blocking,

@@ -58,7 +58,7 @@ export async function measureImport(
   redis: Redis,
   files: readonly string[],
 ): Promise<[imported: Fact, searchable: Fact, ...Fact[]]> {
-  const main = join(import.meta.dir, '..', 'local', 'main.ts');
+  const main = join(import.meta.dir, '..', 'cli', 'main.ts');
   const options = ['--url', apiUrl, '--token', token, '--org', 'example.com'];
   const readCpu = () => cpuUsOfTrees(processes.map(({ pid }) => pid));
   const [before, beganMs] = [readCpu(), performance.now()];

@@ -1,8 +1,8 @@
 import { Redis } from 'ioredis';
-import { type Api, call, read } from '../local/journal/api.ts';
-import { toPath } from '../local/journal/write.ts';
+import { type Api, call, read } from '../local/api.ts';
 import { Names } from '../src/names.ts';
 import { planNumber, unique } from '../test/support/plans.ts';
+import { toPath } from '../workshop/journal/write.ts';
 import type { Place } from './bench.ts';
 import type { RequestKind } from './harness/load.ts';
 

@@ -1,4 +1,4 @@
-import { ExplainedError } from '../src/explained-error.ts';
+import { ExplainedError } from '../src/lib/explained-error.ts';
 import { program } from './program.ts';
 
 /** Commands print its message without a stack. */

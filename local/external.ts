@@ -1,4 +1,4 @@
-import { toReason } from '../src/error-reason.ts';
+import { toReason } from '../src/lib/error-reason.ts';
 import { CliError } from './cli-error.ts';
 import { type Endpoints, type Service, variables } from './endpoints.ts';
 import { redisAnswers } from './engines/redis.ts';

@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
-import { toReason } from '../src/error-reason.ts';
+import { toReason } from '../src/lib/error-reason.ts';
 import plan from '../test/fixtures/plan.json' with { type: 'json' };
 import queries from '../test/fixtures/seed-queries.json' with { type: 'json' };
+import { type Answer, call } from './api.ts';
 import { CliError } from './cli-error.ts';
 import type { Instance } from './instance.ts';
-import { type Answer, call } from './journal/api.ts';
 import { type Print, seconds, table } from './print.ts';
 import { program } from './program.ts';
 

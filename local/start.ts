@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { toReason } from '../src/error-reason.ts';
+import { toReason } from '../src/lib/error-reason.ts';
 import { CliError } from './cli-error.ts';
 import { type Control, tryConnect } from './control.ts';
 import { toEndpoints } from './endpoints.ts';

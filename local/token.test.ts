@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { openApi } from '../cli/commands/api-options.ts';
 import { authenticationOf } from '../src/roles/authentication.fixture.ts';
 import {
   documented,
@@ -7,7 +8,6 @@ import {
   withIssuer,
 } from '../test/support/documented-issuers.ts';
 import { startIssuer } from '../test/support/issuer.ts';
-import { openApi } from './commands/api-options.ts';
 import { openInstance } from './instance.ts';
 import { fetchToken } from './token.ts';
 

@@ -1,7 +1,7 @@
 import { listWarnings, readConfig } from './config.ts';
-import { toReason } from './error-reason.ts';
-import { setFailpoint } from './failpoint.ts';
-import { createLogger } from './log.ts';
+import { toReason } from './lib/error-reason.ts';
+import { setFailpoint } from './lib/failpoint.ts';
+import { createLogger } from './lib/log.ts';
 import { Metrics } from './metrics/metrics.ts';
 import { measureProcess } from './metrics/process.ts';
 
@@ -16,14 +16,14 @@ const roles = {
 };
 /** Commands that do one thing and exit. */
 const oneShots = {
-  audit: async () => (await import('./roles/audit.ts')).audit,
-  backup: async () => (await import('./roles/backup.ts')).backup,
-  'dead-letters': async () => (await import('./roles/dead-letters.ts')).deadLetters,
-  doctor: async () => (await import('./roles/doctor.ts')).doctor,
-  rebuild: async () => (await import('./roles/rebuild.ts')).rebuild,
-  recover: async () => (await import('./roles/recover.ts')).recover,
-  restore: async () => (await import('./roles/backup.ts')).restore,
-  units: async () => (await import('./roles/units.ts')).units,
+  audit: async () => (await import('./commands/audit.ts')).audit,
+  backup: async () => (await import('./commands/backup.ts')).backup,
+  'dead-letters': async () => (await import('./commands/dead-letters.ts')).deadLetters,
+  doctor: async () => (await import('./commands/doctor.ts')).doctor,
+  rebuild: async () => (await import('./commands/rebuild.ts')).rebuild,
+  recover: async () => (await import('./commands/recover.ts')).recover,
+  restore: async () => (await import('./commands/backup.ts')).restore,
+  units: async () => (await import('./commands/units.ts')).units,
 };
 const usage = `bun src/main.ts COMMAND
 
@@ -47,7 +47,7 @@ const drainMs = 9_000;
 
 const [name = '', ...args] = process.argv.slice(2);
 if (Object.hasOwn(oneShots, name)) {
-  const { runOneShot } = await import('./roles/one-shot.ts');
+  const { runOneShot } = await import('./commands/one-shot.ts');
   // Object.hasOwn has checked the name.
   const oneShot = await oneShots[name as keyof typeof oneShots]();
   process.exit(await runOneShot(oneShot, args, process.env));

@@ -2,7 +2,7 @@
 import { bearer } from '@elysiajs/bearer';
 import { Elysia, t } from 'elysia';
 import { readConfig } from '../../src/config.ts';
-import { createLogger } from '../../src/log.ts';
+import { createLogger } from '../../src/lib/log.ts';
 import { openAuthentication } from '../../src/roles/authentication.ts';
 import { extractBearer } from '../../src/routes/security.ts';
 import plan from '../../test/fixtures/plan.json' with { type: 'json' };

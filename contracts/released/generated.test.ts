@@ -27,7 +27,7 @@ const clients = {
     'useSingleRequestParameter=true',
     [...javac, '-d', 'classes', program, '$(find src/main -name "*.java")'],
   ],
-  go: ['enumClassPrefix=true', ['cp', resolve('local/tools/openapi-generator/go.*'), '. && go build .']],
+  go: ['enumClassPrefix=true', ['cp', resolve('workshop/tools/openapi-generator/go.*'), '. && go build .']],
   'typescript-fetch': ['', [...tsc, ...ofTypescript, 'index.ts']],
 } as const;
 

@@ -1,6 +1,6 @@
 import { chmodSync, rmSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
-import { toReason } from '../../src/error-reason.ts';
+import { toReason } from '../../src/lib/error-reason.ts';
 import type { PartEvent } from '../part.ts';
 import {
   type Controlled,

@@ -1,6 +1,6 @@
 import { closeSync, copyFileSync, openSync, readFileSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
-import { toReason } from '../../src/error-reason.ts';
+import { toReason } from '../../src/lib/error-reason.ts';
 import type { Instance } from '../instance.ts';
 
 /** A larger log is moved to `<name>.log.1`. */

@@ -4,7 +4,7 @@
  */
 
 import { rmSync } from 'node:fs';
-import { toReason } from '../../src/error-reason.ts';
+import { toReason } from '../../src/lib/error-reason.ts';
 import { endpointVariables, toEndpoints } from '../endpoints.ts';
 import { openInstance } from '../instance.ts';
 import type { PartEvent } from '../part.ts';

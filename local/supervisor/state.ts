@@ -1,5 +1,5 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { toReason } from '../../src/error-reason.ts';
+import { toReason } from '../../src/lib/error-reason.ts';
 import type { Instance } from '../instance.ts';
 import type { Part } from '../part.ts';
 import { isAlive, type ProcessIdentity } from '../proc/identity.ts';

@@ -1,4 +1,4 @@
-import { toReason } from '../../src/error-reason.ts';
+import { toReason } from '../../src/lib/error-reason.ts';
 import { removeContainers, signalContainer } from '../engines/docker.ts';
 import type { Instance } from '../instance.ts';
 import type { Part, PartEvent, PartState, PartStatus } from '../part.ts';

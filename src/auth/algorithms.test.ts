@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'bun:test';
 import { exportJWK, generateKeyPair, SignJWT } from 'jose';
-import { createLogger } from '../log.ts';
+import { createLogger } from '../lib/log.ts';
 import { createAuthenticate, normalizeBearer } from './authenticate.ts';
 import { IssuerKeys } from './issuer-keys.ts';
 

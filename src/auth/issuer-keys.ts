@@ -1,6 +1,6 @@
 import { createLocalJWKSet, errors, type JSONWebKeySet, type JWTVerifyGetKey } from 'jose';
-import { toReason } from '../error-reason.ts';
-import type { Logger } from '../log.ts';
+import { toReason } from '../lib/error-reason.ts';
+import type { Logger } from '../lib/log.ts';
 
 /** The issuer, and how long its keys are used. */
 export interface IssuerKeysSettings {

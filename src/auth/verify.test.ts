@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, setSystemTime, spyOn, test } from 'bun:te
 import { decodeProtectedHeader, SignJWT } from 'jose';
 import { type Members, startIssuer, withScopeList } from '../../test/support/issuer.ts';
 import { until } from '../../test/support/until.ts';
-import { createLogger } from '../log.ts';
+import { createLogger } from '../lib/log.ts';
 import {
   createAuthenticate,
   type ExtractToken,

@@ -1,5 +1,5 @@
 import { decodeJwt, errors, type JWTVerifyResult, jwtVerify } from 'jose';
-import { Failure } from '../failure.ts';
+import { Failure } from '../lib/failure.ts';
 import { type ClaimRules, checkType, InvalidTokenError, toPrincipal } from './claims.ts';
 import type { IssuerKeys } from './issuer-keys.ts';
 import type { Principal } from './principal.ts';

@@ -1,4 +1,4 @@
-import { parseFailpoint } from '../failpoint.ts';
+import { parseFailpoint } from '../lib/failpoint.ts';
 import { defaultPrefix, maxPrefixLength } from '../names.ts';
 import { choice, type Field, integer, parameters, ratio, sentinels, text, url, urls } from './fields.ts';
 import { issuers } from './issuers.ts';

@@ -1,4 +1,4 @@
-import { delay } from '../delay.ts';
+import { delay } from '../lib/delay.ts';
 
 /** A change from an unacknowledged message, or a claimed plan, with functions to acknowledge or requeue it. */
 export interface Delivery {

@@ -1,8 +1,8 @@
-import { delay } from '../delay.ts';
 import { IndexNotFoundError } from '../es/index-not-found.ts';
-import { failpoint } from '../failpoint.ts';
+import { delay } from '../lib/delay.ts';
+import { failpoint } from '../lib/failpoint.ts';
+import { backoffMs, retry } from '../lib/retry.ts';
 import type { ProjectionMeter } from '../metrics/projection.ts';
-import { backoffMs, retry } from '../retry.ts';
 import type { Looks } from '../store/indexing/looks.ts';
 import type { WrittenPlan } from '../store/indexing/projection.ts';
 import { type BatchBuffer, type DeliveryGroup, isAwaited } from './batch-buffer.ts';

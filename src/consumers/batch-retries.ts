@@ -1,4 +1,4 @@
-import { backoffMs } from '../retry.ts';
+import { backoffMs } from '../lib/retry.ts';
 import { type BatchBuffer, type DeliveryGroup, join } from './batch-buffer.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { hostname } from 'node:os';
-import { failpoint } from '../failpoint.ts';
-import type { Logger } from '../log.ts';
+import { failpoint } from '../lib/failpoint.ts';
+import type { Logger } from '../lib/log.ts';
 import type { PartMeter, PauseMeter } from '../metrics/pauses.ts';
 import type { Store } from '../store/connection.ts';
 import { endPause, notePause, pauseLastsMs } from '../store/indexing/pauses.ts';

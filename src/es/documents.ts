@@ -1,4 +1,4 @@
-import { type FieldValue, listNodes } from '../plan-tree.ts';
+import { type FieldValue, listNodes } from '../plan/tree.ts';
 import { tree } from './generated/tree.ts';
 import { type PremiumFields, type PricedPlan, toPremiumFields } from './premium-fields.ts';
 

@@ -7,7 +7,7 @@ import {
   type ConnectionRequestResponseAsStream,
   errors,
 } from '@elastic/elasticsearch';
-import { toReason } from '../error-reason.ts';
+import { toReason } from '../lib/error-reason.ts';
 
 /**
  * A connection to a node by Bun's own HTTP client. Of those that Elasticsearch's client has, one fails on its first call

@@ -1,7 +1,7 @@
-import { untilNext } from '../delay.ts';
-import { toReason } from '../error-reason.ts';
-import { Failure } from '../failure.ts';
-import type { Logger } from '../log.ts';
+import { untilNext } from '../lib/delay.ts';
+import { toReason } from '../lib/error-reason.ts';
+import { Failure } from '../lib/failure.ts';
+import type { Logger } from '../lib/log.ts';
 import type { Search } from './client.ts';
 import { properties } from './generation.ts';
 

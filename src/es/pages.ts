@@ -1,5 +1,5 @@
 import type { estypes } from '@elastic/elasticsearch';
-import { Failure } from '../failure.ts';
+import { Failure } from '../lib/failure.ts';
 import type { Search } from './client.ts';
 import { requireSameTypes } from './live-fields.ts';
 import { mapSearchErrors } from './search-errors.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import { errors } from '@elastic/elasticsearch';
-import { Failure } from '../failure.ts';
+import { Failure } from '../lib/failure.ts';
 import { IndexNotFoundError } from './index-not-found.ts';
 import { mapSearchErrors } from './search-errors.ts';
 

@@ -1,6 +1,6 @@
 import { errors } from '@elastic/elasticsearch';
-import { toReason } from '../error-reason.ts';
-import { Failure } from '../failure.ts';
+import { toReason } from '../lib/error-reason.ts';
+import { Failure } from '../lib/failure.ts';
 import { IndexNotFoundError, missingIndex } from './index-not-found.ts';
 
 /** Converts errors of Elasticsearch into failures for callers, here and nowhere else. */

@@ -1,4 +1,4 @@
-import { Failure } from '../failure.ts';
+import { Failure } from '../lib/failure.ts';
 import type { Query, Search } from './client.ts';
 import { mapSearchErrors } from './search-errors.ts';
 

@@ -1,6 +1,6 @@
 /** `bun src/explore/build.ts`: writes the script and the list of counties that browsers load. */
 import { fileURLToPath } from 'node:url';
-import { toState } from '../states.ts';
+import { toState } from '../plan/states.ts';
 
 const at = (name: string) => fileURLToPath(new URL(name, import.meta.url));
 

@@ -1,6 +1,6 @@
-import { escapeStep } from '../plan-tree.ts';
+import { type Price, toMoney, toPrice } from '../plan/cost-sharing.ts';
+import { escapeStep } from '../plan/tree.ts';
 import type { Plan, ValueChange } from './api.ts';
-import { type Price, toMoney, toPrice } from './price.ts';
 
 /** A change as people would say it: `Primary care visit: $30 → $33`. */
 export interface Line {

@@ -1,7 +1,7 @@
-import { writeLimit } from '../plan-files/cells.ts';
+import { byImportance, findOutside, isImportant, listServices, type Service } from '../plan/benefits.ts';
+import { toMoney, toPrice } from '../plan/cost-sharing.ts';
+import { writeLimit } from '../plan-files/sheets/cells.ts';
 import type { PlanSummary } from './api.ts';
-import { byImportance, findOutside, isImportant, listServices, type Service } from './benefits.ts';
-import { toMoney, toPrice } from './price.ts';
 import { type Year, years } from './search.ts';
 
 /** A plan with what it costs, and the same of a year earlier. */

@@ -1,8 +1,8 @@
+import { toMoney } from '../plan/cost-sharing.ts';
 import { listPlans, useLoaded } from './api.ts';
 import { keepHousehold } from './household.ts';
 import { type Query, toHref } from './location.ts';
 import { Link, Metal } from './parts.tsx';
-import { toMoney } from './price.ts';
 import { type Filter, readSearch, readWords } from './search.ts';
 import { findMeant, selectService } from './search-form.tsx';
 

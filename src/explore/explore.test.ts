@@ -1,10 +1,10 @@
 import { expect, test } from 'bun:test';
 import { gzipSync } from 'node:zlib';
+import { findServices } from '../plan/benefits.ts';
+import { parsePrice, toPrice } from '../plan/cost-sharing.ts';
 import type { Plan } from './api.ts';
-import { findServices } from './benefits.ts';
 import { build } from './build.ts';
 import { describeRevisions } from './changes.ts';
-import { parsePrice, toPrice } from './price.ts';
 
 test('the files that browsers load are those of the sources, and small', async () => {
   const files = await build();

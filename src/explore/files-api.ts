@@ -1,9 +1,9 @@
-import { ExplainedError } from '../explained-error.ts';
+import { canonical } from '../json/canonical.ts';
+import { ExplainedError } from '../lib/explained-error.ts';
+import type { Plan } from '../plan/make.ts';
 import type { StoredPlans } from '../plan-files/decide.ts';
-import type { Plan } from '../plan-files/make-plan.ts';
 import { type ReadApi, readRevision, toRevisionsPath } from '../plan-files/revisions.ts';
 import type { components } from '../routes/generated/types.ts';
-import { canonical } from '../store/canonical.ts';
 import { type Claims, readClaims } from './claims.ts';
 
 type Schemas = components['schemas'];

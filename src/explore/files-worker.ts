@@ -2,14 +2,14 @@
  * Converts files beside the page, which stays usable meanwhile. The bundle of this file is loaded only when somebody
  * needs it.
  */
-import { toReason } from '../error-reason.ts';
-import { ExplainedError } from '../explained-error.ts';
+import { toReason } from '../lib/error-reason.ts';
+import { ExplainedError } from '../lib/explained-error.ts';
+import { findChanges, onlyOrder } from '../plan/describe.ts';
 import { type Decision, decide, type Note } from '../plan-files/decide.ts';
-import { findChanges, onlyOrder } from '../plan-files/describe-changes.ts';
 import { openPlanFiles } from '../plan-files/open-plan-files.ts';
-import { type PlanAtRevision, PlanTable } from '../plan-files/plan-table.ts';
+import { describe } from '../plan-files/sheets/unreadable.ts';
 import type { StatedPlan } from '../plan-files/stated-plan.ts';
-import { describe } from '../plan-files/unreadable.ts';
+import { type PlanAtRevision, PlanTable } from '../plan-files/table/plan-table.ts';
 import type { components } from '../routes/generated/types.ts';
 import type { Plan } from './api.ts';
 import { describeRevisions, type Line } from './changes.ts';

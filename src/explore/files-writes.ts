@@ -1,4 +1,4 @@
-import type { Plan } from '../plan-files/make-plan.ts';
+import type { Plan } from '../plan/make.ts';
 import type { components } from '../routes/generated/types.ts';
 import { type FilesApi, toRevision } from './files-api.ts';
 

@@ -1,5 +1,5 @@
+import { toWords } from '../plan/benefits.ts';
 import { baseUrl, type Plan, useLoaded } from './api.ts';
-import { toWords } from './benefits.ts';
 
 /** The age for which the page shows prices until somebody enters one. */
 const defaultAge = 40;

@@ -1,10 +1,10 @@
+import { toDollars, toMoney } from '../plan/cost-sharing.ts';
 import { listPlans, type Plan, useLoaded } from './api.ts';
 import { toEarlier } from './compare.tsx';
 import { readStored } from './edit-price.tsx';
 import { History } from './history.tsx';
 import { findCheapest, readAges, readHousehold, useHousehold } from './household.ts';
 import { Link, Loaded, Metal, useTitle } from './parts.tsx';
-import { toDollars, toMoney } from './price.ts';
 import { Prices } from './prices.tsx';
 import { readYear, toStateName, years } from './search.ts';
 

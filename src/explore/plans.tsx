@@ -1,9 +1,9 @@
+import { findServices, listServices, type Service } from '../plan/benefits.ts';
+import { toDollars, toMoney, toPrice } from '../plan/cost-sharing.ts';
 import { listPlans, type Plan, type PlanSummary, useLoaded } from './api.ts';
-import { findServices, listServices, type Service } from './benefits.ts';
 import { findCheapest, readAges } from './household.ts';
 import { navigate, toHref } from './location.ts';
 import { Link, Metal } from './parts.tsx';
-import { toDollars, toMoney, toPrice } from './price.ts';
 import { hasService, readSort, readWords, readYear, toggle, years } from './search.ts';
 
 const maxCompared = 4;

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
-import { writeLimit } from '../plan-files/cells.ts';
+import { findOutside, isImportant, listServices, type Service } from '../plan/benefits.ts';
+import { toMoney, toPrice } from '../plan/cost-sharing.ts';
+import { writeLimit } from '../plan-files/sheets/cells.ts';
 import type { Plan } from './api.ts';
-import { findOutside, isImportant, listServices, type Service } from './benefits.ts';
 import { EditPrice } from './edit-price.tsx';
-import { toMoney, toPrice } from './price.ts';
 import { mayHave } from './session.ts';
 
 /** What members pay for care, with a form for each price. */

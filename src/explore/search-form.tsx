@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
+import { byImportance } from '../plan/benefits.ts';
 import { client, take, toReason, useLoaded } from './api.ts';
-import { byImportance } from './benefits.ts';
 import { findCounties, loadCounties, useHousehold } from './household.ts';
 import { navigate, type Query, toHref } from './location.ts';
 import { readWords } from './search.ts';

@@ -1,4 +1,4 @@
-import { states } from '../states.ts';
+import { states } from '../plan/states.ts';
 import { readHousehold } from './household.ts';
 import type { Query } from './location.ts';
 

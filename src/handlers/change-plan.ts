@@ -1,4 +1,5 @@
-import { Failure } from '../failure.ts';
+import { isObject, type Json as JsonValue, member } from '../json/value.ts';
+import { Failure } from '../lib/failure.ts';
 import { ownerOf } from '../limits/shared-limit.ts';
 import { Json, problem } from '../routes/answer.ts';
 import type { Handlers } from '../routes/generated/handlers.ts';
@@ -7,7 +8,6 @@ import { checkPlan } from '../routes/generated/validators.js';
 import { commit } from '../store/commit.ts';
 import { readPlan, type StoredPlan } from '../store/reads.ts';
 import { type Context, toCaller } from './context.ts';
-import { isObject, type Json as JsonValue, member } from './patch/json.ts';
 import { isLongerThan, type PlanDocument, toDocument, treeFaults, withoutMove } from './plan-document.ts';
 import { hasBody, parsePreferences, waitUntilSearchable } from './preferences.ts';
 import { foreignOrg, notFound, objectOwned, orgChanged, preconditionFailed } from './problems.ts';

@@ -1,7 +1,7 @@
 import type { Principal } from '../auth/principal.ts';
 import type { Config } from '../config.ts';
 import type { Search } from '../es/client.ts';
-import { Failure } from '../failure.ts';
+import { Failure } from '../lib/failure.ts';
 import type { SharedLimit } from '../limits/shared-limit.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import type { Caller } from '../store/commit.ts';

@@ -1,5 +1,5 @@
 import type { Principal } from '../auth/principal.ts';
-import { Failure } from '../failure.ts';
+import { Failure } from '../lib/failure.ts';
 import { ownerOf, type SharedLimit } from '../limits/shared-limit.ts';
 import { type Client, type Context, toCaller } from './context.ts';
 

@@ -1,9 +1,9 @@
 import { tree } from '../es/generated/tree.ts';
-import { forEachNode, forEachPossibleNode } from '../plan-tree.ts';
+import { canonical } from '../json/canonical.ts';
+import { states } from '../plan/states.ts';
+import { forEachNode, forEachPossibleNode } from '../plan/tree.ts';
 import type { Requests } from '../routes/generated/handlers.ts';
 import type { Fault } from '../routes/generated/validators.js';
-import { states } from '../states.ts';
-import { canonical } from '../store/canonical.ts';
 
 type Plan = Requests['createPlan']['body'];
 

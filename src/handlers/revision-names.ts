@@ -1,4 +1,4 @@
-import { Failure } from '../failure.ts';
+import { Failure } from '../lib/failure.ts';
 
 /** Returns the entity tag of a revision (RFC 9110 §8.8.3). It is strong: a revision always has the same bytes. */
 export function entityTag(revision: string | number): string {

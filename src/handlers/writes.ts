@@ -1,5 +1,5 @@
 import type { Principal } from '../auth/principal.ts';
-import { Failure } from '../failure.ts';
+import { Failure } from '../lib/failure.ts';
 import type { Idempotency } from '../store/commit.ts';
 import { type Client, type Context, toCaller } from './context.ts';
 import { type Preferences, willWait } from './preferences.ts';

@@ -1,8 +1,8 @@
 import { expect } from 'bun:test';
+import type { Plan } from '../plan/make.ts';
 import { checkPlan } from '../routes/generated/validators.js';
-import type { Plan } from './make-plan.ts';
 import { openPlanFiles } from './open-plan-files.ts';
-import { describe } from './unreadable.ts';
+import { describe } from './sheets/unreadable.ts';
 
 /** Converts files. Returns valid plans, and what an import says about the files. */
 export async function convertFiles(files: Readonly<Record<string, string | Uint8Array>>, needsPlan = false) {

@@ -1,9 +1,9 @@
-import { mergePlans } from '../handlers/merge-plans.ts';
-import { canonical } from '../store/canonical.ts';
-import { describePlace, describeValue, findChanges } from './describe-changes.ts';
-import type { Plan } from './make-plan.ts';
+import { canonical } from '../json/canonical.ts';
+import { describePlace, describeValue, findChanges } from '../plan/describe.ts';
+import type { Plan } from '../plan/make.ts';
+import { mergePlans } from '../plan/merge.ts';
 import { type NewestPlan, type ReadApi, readNewest } from './revisions.ts';
-import type { UnreadableCell } from './row.ts';
+import type { UnreadableCell } from './sheets/row.ts';
 import type { StatedPlan } from './stated-plan.ts';
 
 type Eventually<Value> = Value | Promise<Value>;

@@ -1,14 +1,14 @@
-import { ExplainedError } from '../explained-error.ts';
-import { chooseCmsFiles } from './choose-cms-files.ts';
-import { readCmsFiles } from './cms-files.ts';
-import { type NamedFile, nameOf } from './decode.ts';
-import { groupRows } from './group-rows.ts';
-import { readPremiumTables, toPlanKey } from './premium-table.ts';
+import { ExplainedError } from '../lib/explained-error.ts';
+import { chooseCmsFiles } from './cms/choose-files.ts';
+import { readCmsFiles } from './cms/files.ts';
+import { readStoredPremiums, type StoredKeys } from './cms/stored-premiums.ts';
 import { recognise } from './recognise.ts';
-import type { UnreadableCell } from './row.ts';
+import { type NamedFile, nameOf } from './sheets/decode.ts';
+import type { UnreadableCell } from './sheets/row.ts';
+import { openCsv, openWorkbook, type Table } from './sheets/table.ts';
 import { type StatedPlan, statePlan, statePremiums } from './stated-plan.ts';
-import { readStoredPremiums, type StoredKeys } from './stored-premiums.ts';
-import { openCsv, openWorkbook, type Table } from './table.ts';
+import { groupRows } from './table/group-rows.ts';
+import { readPremiumTables, toPlanKey } from './table/premium-table.ts';
 
 /** Reads the plans of tables, each time from the beginning. */
 export type ReadPlans = (

@@ -1,6 +1,6 @@
-import { ExplainedError } from '../explained-error.ts';
-import { CmsColumns } from './cms-columns.ts';
-import { type NamedFile, nameOf, peek, readChunks, toUtf8 } from './decode.ts';
+import { ExplainedError } from '../lib/explained-error.ts';
+import { CmsColumns } from './cms/columns.ts';
+import { type NamedFile, nameOf, peek, readChunks, toUtf8 } from './sheets/decode.ts';
 
 /** How much of a file may show what it is. */
 const maxBeginning = 65_536;

@@ -1,6 +1,6 @@
-import { ExplainedError } from '../explained-error.ts';
+import { ExplainedError } from '../lib/explained-error.ts';
+import type { Plan } from '../plan/make.ts';
 import type { components } from '../routes/generated/types.ts';
-import type { Plan } from './make-plan.ts';
 
 type Schemas = components['schemas'];
 

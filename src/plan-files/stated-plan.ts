@@ -1,10 +1,10 @@
-import { findHighestCopay, mergePlans } from '../handlers/merge-plans.ts';
-import type { Plan } from './make-plan.ts';
-import { readRevision, toFormerRows } from './plan-rows.ts';
-import type { TablePremiums } from './premium-table.ts';
-import { Row, type TableRow, type UnreadableCell } from './row.ts';
-import { allColumns } from './table-columns.ts';
-import { readYear, toTablePlan } from './table-plan.ts';
+import type { Plan } from '../plan/make.ts';
+import { findHighestCopay, mergePlans } from '../plan/merge.ts';
+import { Row, type TableRow, type UnreadableCell } from './sheets/row.ts';
+import { allColumns } from './table/columns.ts';
+import { readRevision, toFormerRows } from './table/plan-rows.ts';
+import type { TablePremiums } from './table/premium-table.ts';
+import { readYear, toTablePlan } from './table/table-plan.ts';
 
 /** What a file says about a plan: alone, or about a stored one. */
 interface Conversion {

@@ -3,7 +3,7 @@ import type { Broker } from '../consumers/queues/broker.ts';
 import type { RascalDeps } from '../consumers/queues/rascal-config.ts';
 import { declarations } from '../consumers/queues/topology.ts';
 import { toLetters } from '../dead-letters/letter.ts';
-import { failpoint } from '../failpoint.ts';
+import { failpoint } from '../lib/failpoint.ts';
 import { redisNowMs, type Store } from '../store/connection.ts';
 import { storeDeadLetter } from '../store/dead-letters.ts';
 import { lossesIn } from '../store/indexing/pipeline.ts';

@@ -1,4 +1,4 @@
-import { Failure } from '../failure.ts';
+import { Failure } from '../lib/failure.ts';
 import type { Metrics, SnapshotGauge } from '../metrics/metrics.ts';
 import type { Store } from '../store/connection.ts';
 import { type Pipeline, readPipeline } from '../store/indexing/pipeline.ts';

@@ -4,11 +4,11 @@ import { maxBatchChanges } from '../consumers/queues/announcements.ts';
 import { announce, type Broker } from '../consumers/queues/broker.ts';
 import { type Lane, maxQuickBytes } from '../consumers/queues/topology.ts';
 import { type StallDeps, StallReporter } from '../consumers/stall-reporter.ts';
-import { delay } from '../delay.ts';
-import { toReason } from '../error-reason.ts';
-import { failpoint } from '../failpoint.ts';
+import { delay } from '../lib/delay.ts';
+import { toReason } from '../lib/error-reason.ts';
+import { failpoint } from '../lib/failpoint.ts';
+import { backoffMs } from '../lib/retry.ts';
 import type { RelayMeter } from '../metrics/relay.ts';
-import { backoffMs } from '../retry.ts';
 import type { Blocking } from '../store/connection.ts';
 import {
   acknowledge,

@@ -1,13 +1,13 @@
 import type { Broker } from '../consumers/queues/broker.ts';
 import { type StallDeps, StallReporter } from '../consumers/stall-reporter.ts';
-import { untilNext } from '../delay.ts';
-import { toReason } from '../error-reason.ts';
-import { failpoint } from '../failpoint.ts';
+import { untilNext } from '../lib/delay.ts';
+import { toReason } from '../lib/error-reason.ts';
+import { failpoint } from '../lib/failpoint.ts';
+import { keepLease, releaseLease } from '../lib/with-lease.ts';
 import type { SweeperMeter } from '../metrics/relay.ts';
 import { forgetRemoved, takeLease } from '../store/indexing/changes.ts';
 import { forgetPauses } from '../store/indexing/pauses.ts';
 import { writeGauges } from '../store/indexing/pipeline.ts';
-import { keepLease, releaseLease } from '../with-lease.ts';
 import { deleteHistoryQueues } from './former-queues.ts';
 
 /*

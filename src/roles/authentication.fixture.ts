@@ -1,7 +1,7 @@
 import { normalizeBearer } from '../auth/authenticate.ts';
 import type { Authenticate } from '../auth/principal.ts';
 import { type Environment, readConfig } from '../config.ts';
-import { createLogger } from '../log.ts';
+import { createLogger } from '../lib/log.ts';
 import { openAuthentication } from './authentication.ts';
 
 const engines = { REDIS_URL: 'redis://a', RABBITMQ_URL: 'amqp://a', ELASTICSEARCH_URLS: 'http://a' };

@@ -4,7 +4,7 @@ import type { Authenticate } from '../auth/principal.ts';
 import type { Trust } from '../auth/verify.ts';
 import type { Issuer } from '../config/issuers.ts';
 import type { Config } from '../config.ts';
-import type { Logger } from '../log.ts';
+import type { Logger } from '../lib/log.ts';
 
 /** Creates the authentication that the settings describe, and the keys of the issuers that it uses. */
 export function openAuthentication(

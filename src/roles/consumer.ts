@@ -3,18 +3,18 @@ import { BatchBuffer } from '../consumers/batch-buffer.ts';
 import { Broker } from '../consumers/queues/broker.ts';
 import { type Lane, lanes } from '../consumers/queues/topology.ts';
 import { StallReporter } from '../consumers/stall-reporter.ts';
-import { checkEveryMs } from '../delay.ts';
 import { openSearch, type Search } from '../es/client.ts';
-import { serveHealth } from '../health.ts';
-import { IdentityGate } from '../identity/identity-gate.ts';
-import { StoreIdentity } from '../identity/store-identity.ts';
-import type { Logger } from '../log.ts';
+import { checkEveryMs } from '../lib/delay.ts';
+import { serveHealth } from '../lib/health.ts';
+import type { Logger } from '../lib/log.ts';
+import { retryUntilShutdown } from '../lib/retry.ts';
+import { IdentityGate } from '../maintenance/identity/identity-gate.ts';
+import { StoreIdentity } from '../maintenance/identity/store-identity.ts';
 import { type BulkMeter, measureBulks } from '../metrics/bulk.ts';
 import { measurePauses, type PauseMeter } from '../metrics/pauses.ts';
 import { measureProjection, type ProjectionMeter } from '../metrics/projection.ts';
 import { measureRedis } from '../metrics/store.ts';
 import { Names } from '../names.ts';
-import { retryUntilShutdown } from '../retry.ts';
 import {
   closeStore,
   isConnected,

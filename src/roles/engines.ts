@@ -1,7 +1,7 @@
 import type { Config } from '../config.ts';
 import type { Engines } from '../engines.ts';
 import { openSearch } from '../es/client.ts';
-import { createLogger } from '../log.ts';
+import { createLogger } from '../lib/log.ts';
 import { Names } from '../names.ts';
 import { closeStore, openStore, type RedisAddress, type Store, untilReady } from '../store/connection.ts';
 import { mapRedisErrors } from '../store/errors.ts';

@@ -2,11 +2,12 @@ import { type Config, sharedSettings } from '../config.ts';
 import { Broker } from '../consumers/queues/broker.ts';
 import { StallReporter } from '../consumers/stall-reporter.ts';
 import { drain } from '../dead-letters/drain.ts';
-import { checkEveryMs } from '../delay.ts';
 import { openSearch } from '../es/client.ts';
-import { serveHealth } from '../health.ts';
-import { IdentityGate } from '../identity/identity-gate.ts';
-import { StoreIdentity } from '../identity/store-identity.ts';
+import { checkEveryMs } from '../lib/delay.ts';
+import { serveHealth } from '../lib/health.ts';
+import { retryUntilShutdown } from '../lib/retry.ts';
+import { IdentityGate } from '../maintenance/identity/identity-gate.ts';
+import { StoreIdentity } from '../maintenance/identity/store-identity.ts';
 import { measurePauses } from '../metrics/pauses.ts';
 import { measureRelay, measureSweeper } from '../metrics/relay.ts';
 import { measureRedis } from '../metrics/store.ts';
@@ -15,7 +16,6 @@ import { deleteFormerQueues } from '../relay/former-queues.ts';
 import { measurePipeline } from '../relay/queue-gauges.ts';
 import { relay } from '../relay/relay.ts';
 import { sweep } from '../relay/sweeper.ts';
-import { retryUntilShutdown } from '../retry.ts';
 import {
   closeStore,
   isConnected,

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
-import type { RoleState } from '../health.ts';
-import type { Logger } from '../log.ts';
+import type { RoleState } from '../lib/health.ts';
+import type { Logger } from '../lib/log.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 
 /** Logs and metrics of a role. */

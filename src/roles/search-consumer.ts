@@ -1,14 +1,14 @@
 import type { Config } from '../config.ts';
 import { Claims } from '../consumers/search/claims.ts';
 import { consume, consumeClaims } from '../consumers/search/consume-search.ts';
-import { runAntiEntropy } from '../drift/anti-entropy.ts';
-import { reconcileIndices, runIndexReconciler } from '../drift/index-reconciler.ts';
 import { Mappings } from '../es/mappings.ts';
+import { WorkGate } from '../lib/work-gate.ts';
+import { runAntiEntropy } from '../maintenance/drift/anti-entropy.ts';
+import { reconcileIndices, runIndexReconciler } from '../maintenance/drift/index-reconciler.ts';
+import { runRebuildController } from '../maintenance/rebuild/rebuild-controller.ts';
 import { measureSearch, type SearchMeter } from '../metrics/search.ts';
-import { runRebuildController } from '../rebuild/rebuild-controller.ts';
 import { openBlocking } from '../store/connection.ts';
 import { Looks } from '../store/indexing/looks.ts';
-import { WorkGate } from '../work-gate.ts';
 import { type Consumer, type ConsumerDeps, runConsumerRole } from './consumer.ts';
 import type { Telemetry } from './role.ts';
 

@@ -1,4 +1,4 @@
-import { delay } from '../delay.ts';
+import { delay } from '../lib/delay.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 
 /*

@@ -1,4 +1,4 @@
-import type { Failure } from '../failure.ts';
+import type { Failure } from '../lib/failure.ts';
 import { type ProblemCode, type ProblemDocument, problems } from './generated/problems.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { Failure } from '../failure.ts';
+import { Failure } from '../lib/failure.ts';
 import { readTraceId } from '../tracing/trace.ts';
 import { type AnyAnswer, answerToFailure, HttpProblemError, Json, problem } from './answer.ts';
 import { type Call, type Logger, type Meter, recordAnswer, type Target } from './call.ts';

@@ -1,5 +1,5 @@
 import type { Authenticate, Principal } from '../auth/principal.ts';
-import { Failure } from '../failure.ts';
+import { Failure } from '../lib/failure.ts';
 import type { Meter } from './call.ts';
 import type { ProtocolOptions } from './protocol.ts';
 import { createRequestLimits } from './request-limits.ts';

@@ -1,6 +1,6 @@
-import { Failure } from '../failure.ts';
-import { inGroups } from '../groups.ts';
-import { backoffMs } from '../retry.ts';
+import { Failure } from '../lib/failure.ts';
+import { inGroups } from '../lib/groups.ts';
+import { backoffMs } from '../lib/retry.ts';
 import type { Store } from './connection.ts';
 import { asFailure } from './errors.ts';
 import { makeRevision, parseChange, type Revision } from './feed/stream.ts';
@@ -8,7 +8,7 @@ import { UnreadableEntryError } from './feed/unreadable.ts';
 import { type PlanState, readLiving } from './indexing/audit.ts';
 import { call } from './library.ts';
 
-/** Reads a store for a backup, and writes it again. `src/backup/` describes what belongs together. */
+/** Reads a store for a backup, and writes it again. `src/maintenance/backup/` describes what belongs together. */
 
 /** Limits of one read, which blocks Redis. */
 const pageChanges = 500;

@@ -1,4 +1,4 @@
-import { Failure } from '../failure.ts';
+import { Failure } from '../lib/failure.ts';
 import { recordSpans } from '../tracing/trace.ts';
 import { measureClock } from './clock.ts';
 import { refreshClock, type Store, untilReady } from './connection.ts';

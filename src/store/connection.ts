@@ -1,5 +1,5 @@
 import { Redis, type RedisOptions } from 'ioredis';
-import type { Logger } from '../log.ts';
+import type { Logger } from '../lib/log.ts';
 import type { CommitMeter } from '../metrics/store.ts';
 import { Names } from '../names.ts';
 import { raiseBarrier } from './barrier.ts';

@@ -1,4 +1,4 @@
-import { toReason } from '../error-reason.ts';
+import { toReason } from '../lib/error-reason.ts';
 import { type Replicas, readReplicas } from './barrier.ts';
 import type { Store } from './connection.ts';
 import { isConnectionFault } from './errors.ts';

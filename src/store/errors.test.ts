@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { Failure } from '../failure.ts';
+import { Failure } from '../lib/failure.ts';
 import { asFailure } from './errors.ts';
 
 const createReplyError = (message: string) => Object.assign(new Error(message), { name: 'ReplyError' });

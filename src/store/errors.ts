@@ -1,5 +1,5 @@
-import { Failure } from '../failure.ts';
 import { describeNewer, restoringDetail, restoringFormat, storeFormat } from '../format.ts';
+import { Failure } from '../lib/failure.ts';
 import { NotReplicatedError } from './barrier.ts';
 
 /** Converts errors of Redis into failures for callers, here and nowhere else. */

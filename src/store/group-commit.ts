@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import { failpoint } from '../failpoint.ts';
+import { failpoint } from '../lib/failpoint.ts';
 import type { Names } from '../names.ts';
 import { call } from './library.ts';
 

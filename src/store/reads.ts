@@ -1,5 +1,5 @@
-import { Failure } from '../failure.ts';
-import { inGroups } from '../groups.ts';
+import { Failure } from '../lib/failure.ts';
+import { inGroups } from '../lib/groups.ts';
 import type { Caller } from './commit.ts';
 import type { Store } from './connection.ts';
 import { checkDurability, describeRefusal } from './durability.ts';

@@ -1,6 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import { Redis } from 'ioredis';
-import { inGroups } from '../groups.ts';
+import { inGroups } from '../lib/groups.ts';
 import { NotReplicatedError, type Replicas } from './barrier.ts';
 
 /** The address of a Sentinel. */

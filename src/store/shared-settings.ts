@@ -1,4 +1,4 @@
-import { toReason } from '../error-reason.ts';
+import { toReason } from '../lib/error-reason.ts';
 import type { Store } from './connection.ts';
 import { mapRedisErrors } from './errors.ts';
 import { setNotes } from './indexing/notes.ts';

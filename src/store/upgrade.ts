@@ -1,8 +1,8 @@
-import { delay } from '../delay.ts';
-import { failpoint } from '../failpoint.ts';
-import { Failure } from '../failure.ts';
 import { restoringDetail, restoringFormat, sharedFormat, storeFormat } from '../format.ts';
-import { backoffMs } from '../retry.ts';
+import { delay } from '../lib/delay.ts';
+import { failpoint } from '../lib/failpoint.ts';
+import { Failure } from '../lib/failure.ts';
+import { backoffMs } from '../lib/retry.ts';
 import type { Store } from './connection.ts';
 import { mapRedisErrors } from './errors.ts';
 import { call } from './library.ts';

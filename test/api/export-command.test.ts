@@ -11,7 +11,7 @@ const org = `${unique()}.example`;
 const bearer = await token({ org });
 
 async function dev(args: readonly string[], authorization = bearer) {
-  const line = [process.execPath, 'local/main.ts', ...args, '--url', api, '--token', authorization];
+  const line = [process.execPath, 'cli/main.ts', ...args, '--url', api, '--token', authorization];
   return readEnd(Bun.spawn(line, { stdio: ['ignore', 'pipe', 'pipe'] }));
 }
 

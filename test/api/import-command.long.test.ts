@@ -16,7 +16,7 @@ const plansStored = () => redis.store.redis.zcard('{planbase}:plans');
 
 /** Runs ./dev import against the API of this test. */
 function start(args: readonly string[], input?: string, url = api.url) {
-  return Bun.spawn([process.execPath, 'local/main.ts', 'import', ...args, '--url', url, '--token', bearer], {
+  return Bun.spawn([process.execPath, 'cli/main.ts', 'import', ...args, '--url', url, '--token', bearer], {
     stdin: new Blob([input ?? '']),
     stdout: 'inherit',
     stderr: 'pipe',
@@ -65,7 +65,7 @@ test('explains invalid arguments', async () => {
   expect(missing.code).toBe(1);
   expect(missing.output).toStartWith('File not found');
   const rejected = Bun.spawn(
-    [process.execPath, 'local/main.ts', 'import', '-', '--url', api.url, '--token', 'none'],
+    [process.execPath, 'cli/main.ts', 'import', '-', '--url', api.url, '--token', 'none'],
     { stdin: new Blob([planLine('rejected')]), stdout: 'inherit', stderr: 'pipe' },
   );
   const { code, output } = await finished(rejected);

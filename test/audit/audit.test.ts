@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'bun:test';
-import type { Finding } from '../../src/audit/finding.ts';
+import type { Finding } from '../../src/maintenance/audit/finding.ts';
 import type { Ran } from '../support/command.ts';
 import {
   type Document,

@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'bun:test';
-import { Repair } from '../../src/audit/audit-repair.ts';
 import { openSearch } from '../../src/es/client.ts';
+import { Repair } from '../../src/maintenance/audit/audit-repair.ts';
 import { readHorizon } from '../../src/store/indexing/audit.ts';
 import { startRedis } from '../support/redis.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { canonical } from '../../src/store/canonical.ts';
+import { canonical } from '../../src/json/canonical.ts';
 import { readLines, startImport } from '../support/imports.ts';
 import { peakMiB, resetPeak, residentMiB } from '../support/memory.ts';
 import { token } from '../support/planbase.ts';

@@ -1,4 +1,4 @@
-import { writeExamples } from '../../local/examples.ts';
+import { writeExamples } from '../../cli/examples.ts';
 import { developmentClient } from '../../local/issuer/account.ts';
 import { clientSecret } from '../../local/secrets.ts';
 import { atEnd } from '../support/at-end.ts';

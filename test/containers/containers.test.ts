@@ -110,7 +110,7 @@ test('./dev up runs the engines as containers and removes them', async () => {
   const { ELASTIC_VERSION = '', ES_MEMORY = '', ES_HEAP = '' } = variables;
   const overrides = { ELASTIC_VERSION, ES_MEMORY, ES_HEAP };
   const dev = (args: readonly string[], env = {}) =>
-    engine.run(['/images/bun', '/planbase/local/main.ts', ...args], { env: { ...overrides, ...env } });
+    engine.run(['/images/bun', '/planbase/cli/main.ts', ...args], { env: { ...overrides, ...env } });
   const containers = async () =>
     (await engine.run(['docker', 'ps', '--all', '--format', '{{.Names}}']))
       .trim()

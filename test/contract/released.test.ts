@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { listNames, type Names } from '../../local/contract/names.ts';
+import { listNames, type Names } from '../../workshop/contract/names.ts';
 
 /**
  * Programs written for a released version keep working. These are the only differences that look like a break, by

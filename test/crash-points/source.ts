@@ -5,7 +5,7 @@ const root = dirname(dirname(import.meta.dir));
 /** Modules whose functions call an engine. */
 const engines = /^src\/(store\/|es\/|consumers\/queues\/(broker|admin-channel)\.ts$)/;
 /** The loops that bring writes from the stream to the indices and repair the indices, except their metrics. */
-const loops = /^src\/(relay\/(?!queue-gauges)|consumers\/|dead-letters\/|rebuild\/|drift\/)/;
+const loops = /^src\/(relay\/(?!queue-gauges)|consumers\/|dead-letters\/|maintenance\/(rebuild|drift)\/)/;
 
 /** A call of `failpoint` in the source. */
 export interface SourceStep {
@@ -91,7 +91,7 @@ function createProgram(): ts.Program {
 
 /** Returns the name in `failpoint('name', …)`; undefined for other calls. */
 function readStepName(checker: ts.TypeChecker, call: ts.CallExpression): string | undefined {
-  if (findDeclaringFile(checker.getResolvedSignature(call)) !== 'src/failpoint.ts') return undefined;
+  if (findDeclaringFile(checker.getResolvedSignature(call)) !== 'src/lib/failpoint.ts') return undefined;
   if (!ts.isIdentifier(call.expression) || call.expression.text !== 'failpoint') return undefined;
   const [first] = call.arguments;
   if (first !== undefined && ts.isStringLiteral(first)) return first.text;

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, setDefaultTimeout, test } from 'bun:test';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
-import { makePlan } from '../../src/plan-files/make-plan.ts';
+import { makePlan } from '../../src/plan/make.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { api, call, token } from '../support/planbase.ts';
 import { unique } from '../support/plans.ts';

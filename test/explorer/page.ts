@@ -1,7 +1,7 @@
 import { expect } from 'bun:test';
 import { fileURLToPath } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
-import { writeExamples } from '../../local/examples.ts';
+import { writeExamples } from '../../cli/examples.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { api, instance, token } from '../support/planbase.ts';
 

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'bun:test';
-import { exampleQuestion, hasOwnPlans, writeExamples } from '../../local/examples.ts';
+import { exampleQuestion, hasOwnPlans, writeExamples } from '../../cli/examples.ts';
 import { openInstance } from '../../local/instance.ts';
 import { api, call, token } from '../support/planbase.ts';
 import { startRedis } from '../support/redis.ts';

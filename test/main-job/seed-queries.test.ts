@@ -24,7 +24,7 @@ async function remove(): Promise<Response> {
 }
 
 async function runConsole(text: string, options: readonly string[]) {
-  const child = Bun.spawn([process.execPath, 'local/main.ts', 'console', '-', ...options], {
+  const child = Bun.spawn([process.execPath, 'cli/main.ts', 'console', '-', ...options], {
     stdio: [Buffer.from(text), 'pipe', 'pipe'],
   });
   return readEnd(child);

@@ -4,7 +4,7 @@ import { AdminChannel } from '../../src/consumers/queues/admin-channel.ts';
 import { assertTopology } from '../../src/consumers/queues/assert-topology.ts';
 import { declarations } from '../../src/consumers/queues/topology.ts';
 import { TopologyReconciler } from '../../src/consumers/queues/topology-reconciler.ts';
-import { createLogger } from '../../src/log.ts';
+import { createLogger } from '../../src/lib/log.ts';
 import { onChannel } from '../support/broker.ts';
 import { keepWriting, startPlanbase, waitMs } from '../support/own-planbase.ts';
 import { until } from '../support/planbase.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'bun:test';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { $ } from 'bun';
-import type { Finding, Note } from '../../src/doctor/finding.ts';
+import type { Finding, Note } from '../../src/maintenance/doctor/finding.ts';
 import { Names } from '../../src/names.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { runCommand } from '../support/command.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'bun:test';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { $ } from 'bun';
-import { readManifest } from '../../src/backup/folder.ts';
+import { readManifest } from '../../src/maintenance/backup/folder.ts';
 import { Names } from '../../src/names.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { runCommand } from '../support/command.ts';

@@ -1,10 +1,10 @@
 import { expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { type Answer, call } from '../../local/journal/api.ts';
-import { compareHistory, type Recorded } from '../../local/journal/history.ts';
-import { readStored } from '../../local/journal/plans.ts';
-import { toPath, type Write } from '../../local/journal/write.ts';
-import { canonical } from '../../src/store/canonical.ts';
+import { type Answer, call } from '../../local/api.ts';
+import { canonical } from '../../src/json/canonical.ts';
+import { compareHistory, type Recorded } from '../../workshop/journal/history.ts';
+import { readStored } from '../../workshop/journal/plans.ts';
+import { toPath, type Write } from '../../workshop/journal/write.ts';
 import { token as newToken } from '../support/planbase.ts';
 import { planNumber } from '../support/plans.ts';
 import { startRedis } from '../support/redis.ts';

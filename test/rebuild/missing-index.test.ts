@@ -2,9 +2,9 @@ import { expect, test } from 'bun:test';
 import { pino } from 'pino';
 import { openSearch } from '../../src/es/client.ts';
 import { Mappings } from '../../src/es/mappings.ts';
+import { WorkGate } from '../../src/lib/work-gate.ts';
+import { runRebuildController } from '../../src/maintenance/rebuild/rebuild-controller.ts';
 import { Names } from '../../src/names.ts';
-import { runRebuildController } from '../../src/rebuild/rebuild-controller.ts';
-import { WorkGate } from '../../src/work-gate.ts';
 import { unique } from '../support/plans.ts';
 import { freePort, startRedis } from '../support/redis.ts';
 

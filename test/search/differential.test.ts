@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'bun:test';
-import { makeRandom, type Random } from '../../local/chaos/random.ts';
+import { makeRandom, type Random } from '../../workshop/chaos/random.ts';
 import { readDefinition, send } from '../support/indices.ts';
 import { alias } from '../support/names.ts';
 import { unique } from '../support/plans.ts';

@@ -1,5 +1,5 @@
-import type { Random } from '../../local/chaos/random.ts';
 import type { components } from '../../src/routes/generated/types.ts';
+import type { Random } from '../../workshop/chaos/random.ts';
 import { amounts, dates, planTypes } from './plans.ts';
 
 type Schemas = components['schemas'];

@@ -1,4 +1,4 @@
-import type { Random } from '../../local/chaos/random.ts';
+import type { Random } from '../../workshop/chaos/random.ts';
 import type { Plan } from '../support/plans.ts';
 
 export const words = ['yearly', 'physical', 'well', 'baby', 'eye', 'exam', 'dental'];

@@ -1,6 +1,6 @@
 import { expect } from 'bun:test';
-import { makeRandom } from '../../local/chaos/random.ts';
 import type { components } from '../../src/routes/generated/types.ts';
+import { makeRandom } from '../../workshop/chaos/random.ts';
 import { importAll } from '../support/imports.ts';
 import { send, writeDocument } from '../support/indices.ts';
 import { alias } from '../support/names.ts';

@@ -3,13 +3,18 @@ import { readdirSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type BackupRecord, backup, readFirstChanges, readStore } from '../../src/backup/backup.ts';
-import { readManifest, readRecords, verifyFiles } from '../../src/backup/folder.ts';
-import { writeToStore } from '../../src/backup/restore.ts';
 import { openSearch } from '../../src/es/client.ts';
 import { tree } from '../../src/es/generated/tree.ts';
+import {
+  type BackupRecord,
+  backup,
+  readFirstChanges,
+  readStore,
+} from '../../src/maintenance/backup/backup.ts';
+import { readManifest, readRecords, verifyFiles } from '../../src/maintenance/backup/folder.ts';
+import { writeToStore } from '../../src/maintenance/backup/restore.ts';
 import { Names } from '../../src/names.ts';
-import { listNodes } from '../../src/plan-tree.ts';
+import { listNodes } from '../../src/plan/tree.ts';
 import { beginRestore, finishRestore } from '../../src/store/backup.ts';
 import { closeStore, openStore, type Store, untilReady } from '../../src/store/connection.ts';
 import { listDeadLetters } from '../../src/store/dead-letters.ts';

@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from 'bun:test';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createLogger } from '../../src/log.ts';
+import { createLogger } from '../../src/lib/log.ts';
 import { readRecent } from '../../src/store/cache/recent.ts';
 import { commit } from '../../src/store/commit.ts';
 import { closeStore, openBlocking, openStore, untilReady } from '../../src/store/connection.ts';

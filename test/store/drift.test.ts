@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { runUnderLease } from '../../src/drift/lease.ts';
+import { runUnderLease } from '../../src/maintenance/drift/lease.ts';
 import { Names } from '../../src/names.ts';
 import { readHead } from '../../src/store/feed/exports.ts';
 import { type PlanState, readLiving, readPlanStates } from '../../src/store/indexing/audit.ts';

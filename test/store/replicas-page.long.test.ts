@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Subprocess } from 'bun';
 import { readConfig } from '../../src/config.ts';
-import { createLogger } from '../../src/log.ts';
+import { createLogger } from '../../src/lib/log.ts';
 import { commit } from '../../src/store/commit.ts';
 import { closeStore, openStore } from '../../src/store/connection.ts';
 import { checkDurability, listMissingReplicas, listWarnings } from '../../src/store/durability.ts';

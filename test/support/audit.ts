@@ -1,5 +1,5 @@
-import { type Audited, runAudit } from '../../local/chaos/audit.ts';
-import type { Counts } from '../../src/audit/finding.ts';
+import type { Counts } from '../../src/maintenance/audit/finding.ts';
+import { type Audited, runAudit } from '../../workshop/chaos/audit.ts';
 import { names } from './names.ts';
 
 export type { Audited };

@@ -1,5 +1,5 @@
 import { expect } from 'bun:test';
-import { compareHistory, readHistory } from '../../local/journal/history.ts';
+import { compareHistory, readHistory } from '../../workshop/journal/history.ts';
 import { type Entry, token } from './journal.ts';
 import { api, call, until } from './planbase.ts';
 

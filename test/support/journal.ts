@@ -1,4 +1,4 @@
-import { sendWrite, type Write } from '../../local/journal/write.ts';
+import { sendWrite, type Write } from '../../workshop/journal/write.ts';
 import { api, token as newToken } from './planbase.ts';
 import { type Plan, planNumber } from './plans.ts';
 

@@ -1,4 +1,4 @@
-import { type Judge, TcpProxy } from '../../local/chaos/tcp-proxy.ts';
+import { type Judge, TcpProxy } from '../../workshop/chaos/tcp-proxy.ts';
 import { atEnd } from './at-end.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createLogger } from '../../src/log.ts';
+import { createLogger } from '../../src/lib/log.ts';
 import { Names } from '../../src/names.ts';
 import { closeStore, openStore, type Store, untilReady } from '../../src/store/connection.ts';
 import { atEnd } from './at-end.ts';

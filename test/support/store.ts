@@ -1,4 +1,4 @@
-import { createLogger } from '../../src/log.ts';
+import { createLogger } from '../../src/lib/log.ts';
 import { openStore, type Store, untilReady } from '../../src/store/connection.ts';
 import { parseEntry, readBodies, type StreamEntry, toStreamEntry } from '../../src/store/feed/stream.ts';
 import { type Claimed, claimPlans } from '../../src/store/indexing/claims.ts';

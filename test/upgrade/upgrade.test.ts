@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { toReason } from '../../src/error-reason.ts';
+import { toReason } from '../../src/lib/error-reason.ts';
 import { until } from '../support/planbase.ts';
 import {
   expectFeed,

@@ -1,7 +1,7 @@
-import { delay } from '../../delay.ts';
-import { toReason } from '../../error-reason.ts';
-import { failpoint } from '../../failpoint.ts';
-import { backoffMs } from '../../retry.ts';
+import { delay } from '../../lib/delay.ts';
+import { toReason } from '../../lib/error-reason.ts';
+import { failpoint } from '../../lib/failpoint.ts';
+import { backoffMs } from '../../lib/retry.ts';
 import type { Blocking } from '../../store/connection.ts';
 import { pageBytes } from '../../store/feed/stream.ts';
 import { claimRevisions, untilAwaited, untilChanged } from '../../store/indexing/history.ts';

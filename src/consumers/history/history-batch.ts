@@ -1,7 +1,7 @@
 import { type BulkDeps, encodeSteps, sendBulk } from '../../es/bulk.ts';
 import { ensureHistory, toHistoryStep } from '../../es/history-index.ts';
-import { failpoint } from '../../failpoint.ts';
-import type { Logger } from '../../log.ts';
+import { failpoint } from '../../lib/failpoint.ts';
+import type { Logger } from '../../lib/log.ts';
 import type { ProjectionMeter } from '../../metrics/projection.ts';
 import type { Store } from '../../store/connection.ts';
 import type { Revision } from '../../store/feed/stream.ts';

@@ -1,5 +1,5 @@
 import type { PublicationOptions } from 'rascal';
-import { failpoint } from '../../failpoint.ts';
+import { failpoint } from '../../lib/failpoint.ts';
 import type { ProjectionMeter } from '../../metrics/projection.ts';
 import type { Store } from '../../store/connection.ts';
 import { requestRepairs } from '../../store/indexing/repair.ts';

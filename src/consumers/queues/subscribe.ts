@@ -1,9 +1,9 @@
 import type { AckOrNack, Message, Subscription } from 'rascal';
-import { delay } from '../../delay.ts';
-import { toReason } from '../../error-reason.ts';
-import type { Logger } from '../../log.ts';
+import { delay } from '../../lib/delay.ts';
+import { toReason } from '../../lib/error-reason.ts';
+import type { Logger } from '../../lib/log.ts';
+import { backoffMs } from '../../lib/retry.ts';
 import type { ProjectionMeter } from '../../metrics/projection.ts';
-import { backoffMs } from '../../retry.ts';
 import type { Store } from '../../store/connection.ts';
 import type { BatchBuffer, Delivery } from '../batch-buffer.ts';
 import { readAnnouncements, toSingleMessage } from './announcements.ts';

@@ -1,9 +1,9 @@
-import { delay } from '../../delay.ts';
-import { toReason } from '../../error-reason.ts';
-import { failpoint } from '../../failpoint.ts';
-import type { Logger } from '../../log.ts';
-import { backoffMs } from '../../retry.ts';
-import { withLease } from '../../with-lease.ts';
+import { delay } from '../../lib/delay.ts';
+import { toReason } from '../../lib/error-reason.ts';
+import { failpoint } from '../../lib/failpoint.ts';
+import type { Logger } from '../../lib/log.ts';
+import { backoffMs } from '../../lib/retry.ts';
+import { withLease } from '../../lib/with-lease.ts';
 import type { AdminChannel } from './admin-channel.ts';
 import { assertTopology } from './assert-topology.ts';
 import type { Missing, RascalDeps } from './rascal-config.ts';

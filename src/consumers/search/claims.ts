@@ -1,4 +1,4 @@
-import { failpoint } from '../../failpoint.ts';
+import { failpoint } from '../../lib/failpoint.ts';
 import type { SearchMeter } from '../../metrics/search.ts';
 import type { Store } from '../../store/connection.ts';
 import { claimPlans } from '../../store/indexing/claims.ts';

@@ -1,4 +1,4 @@
-import { ShutdownError } from '../../retry.ts';
+import { ShutdownError } from '../../lib/retry.ts';
 import { BatchLoop, type BatchLoopDeps } from '../batch-loop.ts';
 import { type SubscribeDeps, subscribe } from '../queues/subscribe.ts';
 import { type Lane, lanes } from '../queues/topology.ts';

@@ -2,8 +2,8 @@ import { type BulkDeps, type BulkStep, type EncodedSteps, encodeSteps } from '..
 import { planDocuments } from '../../es/documents.ts';
 import type { GenerationMapping, Mappings } from '../../es/mappings.ts';
 import { type Found, findDocuments, refresh } from '../../es/refresh.ts';
-import { failpoint } from '../../failpoint.ts';
-import type { Logger } from '../../log.ts';
+import { failpoint } from '../../lib/failpoint.ts';
+import type { Logger } from '../../lib/log.ts';
 import type { Store } from '../../store/connection.ts';
 import {
   newestGeneration,

@@ -1,4 +1,4 @@
-import { failpoint } from '../../failpoint.ts';
+import { failpoint } from '../../lib/failpoint.ts';
 import type { Store } from '../../store/connection.ts';
 import { type PlanSnapshot, touch } from '../../store/indexing/projection.ts';
 import type { FoundDocuments } from './prepare-batch.ts';

@@ -1,7 +1,7 @@
-import { toReason } from '../../error-reason.ts';
 import { BulkOverloadError, type StepResult, sendBulk } from '../../es/bulk.ts';
 import { refresh } from '../../es/refresh.ts';
-import { failpoint } from '../../failpoint.ts';
+import { toReason } from '../../lib/error-reason.ts';
+import { failpoint } from '../../lib/failpoint.ts';
 import type { SearchMeter } from '../../metrics/search.ts';
 import { failPlan, mark, targetGenerations, type WrittenPlan } from '../../store/indexing/projection.ts';
 import { recordSpans } from '../../tracing/trace.ts';

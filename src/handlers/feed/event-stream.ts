@@ -1,5 +1,5 @@
-import { delay } from '../../delay.ts';
-import { Failure } from '../../failure.ts';
+import { delay } from '../../lib/delay.ts';
+import { Failure } from '../../lib/failure.ts';
 import type { Caller } from '../../store/commit.ts';
 import type { Page } from '../../store/feed/feed.ts';
 import type { FeedSubscription } from '../../store/feed/feed-subscription.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
+import type { Line } from '../../json/lines.ts';
 import { Body } from './body.ts';
-import type { Line } from './lines.ts';
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();

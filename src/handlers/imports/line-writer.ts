@@ -1,5 +1,6 @@
 import type { Principal } from '../../auth/principal.ts';
-import { Failure } from '../../failure.ts';
+import type { Line } from '../../json/lines.ts';
+import { Failure } from '../../lib/failure.ts';
 import { problem } from '../../routes/answer.ts';
 import type { components } from '../../routes/generated/types.ts';
 import { type CommitRequest, commit, type OutcomeOf } from '../../store/commit.ts';
@@ -8,7 +9,6 @@ import type { Context } from '../context.ts';
 import { foreignOrg, invalidTree, objectOwned, orgChanged, outdated } from '../problems.ts';
 import { encodePosition, entityTag } from '../revision-names.ts';
 import { requireOwnStore, type toAuthor } from '../writes.ts';
-import type { Line } from './lines.ts';
 import { type LineDocument, type Refused, readLine } from './read-line.ts';
 import type { PendingAnswer } from './window.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import type { Principal } from '../../auth/principal.ts';
-import { Failure } from '../../failure.ts';
+import { Failure } from '../../lib/failure.ts';
 import { SharedLimit } from '../../limits/shared-limit.ts';
 import { Names } from '../../names.ts';
 import type { Context } from '../context.ts';

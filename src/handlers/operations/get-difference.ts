@@ -1,9 +1,9 @@
+import { findDifference } from '../../plan/difference.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import { readPlan } from '../../store/reads.ts';
 import { type Context, toCaller } from '../context.ts';
 import { acquireSlot } from '../limits.ts';
-import { findDifference } from '../plan-difference.ts';
 import { notFound } from '../problems.ts';
 import { findEarlier, findRevision } from '../revisions.ts';
 

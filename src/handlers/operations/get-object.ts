@@ -1,8 +1,8 @@
 import { tree } from '../../es/generated/tree.ts';
-import { listNodes } from '../../plan-tree.ts';
+import { canonical } from '../../json/canonical.ts';
+import { listNodes } from '../../plan/tree.ts';
 import { Json, problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
-import { canonical } from '../../store/canonical.ts';
 import { checkChangeToken, readOwner } from '../../store/reads.ts';
 import { type Context, toCaller } from '../context.ts';
 import { preconditionFailed } from '../problems.ts';

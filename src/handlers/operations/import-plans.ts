@@ -1,4 +1,4 @@
-import { Failure } from '../../failure.ts';
+import { Failure } from '../../lib/failure.ts';
 import { ownerOf } from '../../limits/shared-limit.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import type { Context } from '../context.ts';

@@ -1,11 +1,11 @@
-import type { PlanFilter } from '../../es/plan-filter.ts';
-import type { PlanOrder } from '../../es/plan-order.ts';
-import { findPlans, type PlanPlace, type PlanSummary } from '../../es/plans.ts';
-import { Failure } from '../../failure.ts';
+import type { PlanFilter } from '../../es/lists/plan-filter.ts';
+import type { PlanOrder } from '../../es/lists/plan-order.ts';
+import { findPlans, type PlanPlace, type PlanSummary } from '../../es/lists/plans.ts';
+import { Failure } from '../../lib/failure.ts';
+import { toState } from '../../plan/states.ts';
 import { Json } from '../../routes/answer.ts';
 import type { Handlers, Requests } from '../../routes/generated/handlers.ts';
 import type { components } from '../../routes/generated/types.ts';
-import { toState } from '../../states.ts';
 import type { Caller } from '../../store/commit.ts';
 import { readPlan } from '../../store/reads.ts';
 import { type Context, toCaller } from '../context.ts';

@@ -1,12 +1,12 @@
 import { tree } from '../../es/generated/tree.ts';
-import { forEachPossibleNode, listIds } from '../../plan-tree.ts';
+import { JsonLimitError, type JsonObject, type Json as JsonValue } from '../../json/value.ts';
+import { forEachPossibleNode, listIds } from '../../plan/tree.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Handlers, Requests } from '../../routes/generated/handlers.ts';
 import type { Fault } from '../../routes/generated/validators.js';
 import type { StoredPlan } from '../../store/reads.ts';
 import { changePlan, toResult } from '../change-plan.ts';
 import type { Context } from '../context.ts';
-import { JsonLimitError, type JsonObject, type Json as JsonValue } from '../patch/json.ts';
 import { jsonPatch, PatchError } from '../patch/json-patch.ts';
 import { mergeById } from '../patch/merge-by-id.ts';
 import { mergePatch } from '../patch/merge-patch.ts';

@@ -1,4 +1,4 @@
-import { findMeant, findSuggestions } from '../../es/suggestions.ts';
+import { findMeant, findSuggestions } from '../../es/lists/suggestions.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import { type Context, toCaller } from '../context.ts';
 import { acquireSlot } from '../limits.ts';

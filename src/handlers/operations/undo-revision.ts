@@ -1,12 +1,12 @@
+import type { Json, JsonObject } from '../../json/value.ts';
+import { maxChanges } from '../../plan/difference.ts';
+import { type Conflict, mergePlans } from '../../plan/merge.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import type { StoredPlan } from '../../store/reads.ts';
 import { changePlan, toResult } from '../change-plan.ts';
 import { type Context, toCaller } from '../context.ts';
 import { acquireSlot } from '../limits.ts';
-import { type Conflict, mergePlans } from '../merge-plans.ts';
-import type { Json, JsonObject } from '../patch/json.ts';
-import { maxChanges } from '../plan-difference.ts';
 import { findEarlier, findRevision } from '../revisions.ts';
 
 type Request = Parameters<Handlers<Context>['undoRevision']>[0];

@@ -1,5 +1,5 @@
-import { canonical } from '../../store/canonical.ts';
-import { copy, isObject, type Json, type JsonObject, member, setMember } from './json.ts';
+import { canonical } from '../../json/canonical.ts';
+import { copy, isObject, type Json, type JsonObject, member, setMember } from '../../json/value.ts';
 
 /**
  * Merges parts of a plan into the plan, which is changed. An object is identified by its `objectId`, wherever it is in

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'bun:test';
+import { canonical } from '../../json/canonical.ts';
+import { type Json, JsonLimitError, type JsonObject } from '../../json/value.ts';
 import { expectLinearTime } from '../../patterns/linear-time.fixture.ts';
 import { checkPlan } from '../../routes/generated/validators.js';
-import { canonical } from '../../store/canonical.ts';
-import { type Json, JsonLimitError, type JsonObject } from './json.ts';
 import { jsonPatch, type PatchOperation } from './json-patch.ts';
 import { mergeById } from './merge-by-id.ts';
 import { mergePatch } from './merge-patch.ts';

@@ -1,8 +1,8 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { Principal } from '../../auth/principal.ts';
 import type { PagePosition } from '../../es/search-documents.ts';
+import { canonical } from '../../json/canonical.ts';
 import type { SharedLimit } from '../../limits/shared-limit.ts';
-import { canonical } from '../../store/canonical.ts';
 import type { Caller } from '../../store/commit.ts';
 import { tooMany, tooManyInTotal } from '../limits.ts';
 import type { Schemas } from './compilation.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { Failure } from '../../failure.ts';
+import { Failure } from '../../lib/failure.ts';
 import { Names } from '../../names.ts';
 import type { Store } from '../connection.ts';
 import { entry } from '../feed/entry.fixture.ts';

@@ -1,5 +1,5 @@
-import { toReason } from '../../error-reason.ts';
-import type { Logger } from '../../log.ts';
+import { toReason } from '../../lib/error-reason.ts';
+import type { Logger } from '../../lib/log.ts';
 import { untilReplicated } from '../barrier.ts';
 import { type Blocking, untilReady } from '../connection.ts';
 import {

@@ -1,4 +1,4 @@
-import { Failure } from '../../failure.ts';
+import { Failure } from '../../lib/failure.ts';
 import { untilReplicated } from '../barrier.ts';
 import type { Caller } from '../commit.ts';
 import { type Store, untilReady } from '../connection.ts';

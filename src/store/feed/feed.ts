@@ -1,4 +1,4 @@
-import { inGroups } from '../../groups.ts';
+import { inGroups } from '../../lib/groups.ts';
 import type { Recent } from '../cache/recent.ts';
 import { type Follower, freshMs } from '../cache/tail.ts';
 import type { Caller } from '../commit.ts';

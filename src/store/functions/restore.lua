@@ -1,4 +1,4 @@
--- Restores a backup (src/backup/) into a store without data. Until that is complete, `state` has the format 0, so that
+-- Restores a backup (src/maintenance/backup/) into a store without data. Until that is complete, `state` has the format 0, so that
 -- all other functions are rejected, and the field `restoring`, which names the backup. Every call can be repeated.
 
 do

@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import { inGroups } from '../../groups.ts';
+import { inGroups } from '../../lib/groups.ts';
 import { untilReplicated } from '../barrier.ts';
 import type { Store } from '../connection.ts';
 import { type ChangeEntry, parseEach, type RawEntry } from '../feed/stream.ts';

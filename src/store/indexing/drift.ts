@@ -1,4 +1,4 @@
-import { inGroups } from '../../groups.ts';
+import { inGroups } from '../../lib/groups.ts';
 import { redisNowMs, type Store } from '../connection.ts';
 import { call } from '../library.ts';
 import { setNotes } from './notes.ts';

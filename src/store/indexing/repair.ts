@@ -1,4 +1,4 @@
-import { inGroups } from '../../groups.ts';
+import { inGroups } from '../../lib/groups.ts';
 import type { Store } from '../connection.ts';
 import { mapRedisErrors } from '../errors.ts';
 import { call } from '../library.ts';

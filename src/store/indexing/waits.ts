@@ -1,4 +1,4 @@
-import { Failure } from '../../failure.ts';
+import { Failure } from '../../lib/failure.ts';
 import type { Caller } from '../commit.ts';
 import type { Store } from '../connection.ts';
 import { mapRedisErrors } from '../errors.ts';

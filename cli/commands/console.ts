@@ -1,0 +1,84 @@
+import { join } from 'node:path';
+import { CliError } from '../../local/cli-error.ts';
+import { toEndpoints } from '../../local/endpoints.ts';
+import { makeFolder } from '../../local/instance.ts';
+import { defaultTokenRequest, fetchToken } from '../../local/token.ts';
+import { type Chunks, readText } from '../../src/plan-files/sheets/decode.ts';
+import { formatResponse } from '../console/format-response.ts';
+import { readRequests } from '../console/interactive.ts';
+import { parseConsole } from '../console/parse.ts';
+import { type Destination, send } from '../console/send.ts';
+import { userPath } from '../user-path.ts';
+import { defineCommand } from './command.ts';
+
+export const devConsole = defineCommand(
+  'console',
+  'send searches in the syntax of the Kibana Dev Console',
+  {
+    purpose:
+      'Sends requests from a file or the terminal and prints the responses. A request is a line such as ' +
+      '"GET _search", followed by JSON; # and // start comments. In a terminal, an empty line sends it, arrow up ' +
+      'recalls earlier lines, and Ctrl-D exits. Searches are sent to POST /v1/search, paths below /v1 unchanged.',
+    operands: [['[FILE]', 'A file with requests, or - for standard input. Default: the terminal.']],
+    options: {
+      direct: { text: 'Send requests to Elasticsearch instead of the API.' },
+      json: { text: 'Print answers as JSON instead of tables.' },
+      org: {
+        default: defaultTokenRequest.org,
+        value: 'ORG',
+        text: 'The organisation whose plans are searched.',
+      },
+      url: { value: 'URL', text: 'URL of another API. Requires --token.' },
+      token: { value: 'TOKEN', text: 'Bearer token for --url, with the scope plans:read.' },
+    },
+    exitCodes: '1 also if a request from a file failed.',
+    examples: ['console', 'console queries.txt', 'console queries.txt --direct --json'],
+  },
+  async ({ values, operands, instance, env }) => {
+    if (operands.length > 1) throw new CliError('Give one file only.');
+    if (values.url !== undefined && values.direct)
+      throw new CliError('--direct cannot be combined with --url.');
+    if (values.url !== undefined && values.token === undefined) throw new CliError('--url requires --token.');
+    const endpoints = toEndpoints(instance, env);
+    const { org, direct, json } = values;
+    const destination: Destination = direct
+      ? { url: endpoints.elasticsearchUrls[0] ?? '', token: undefined }
+      : {
+          url: values.url ?? endpoints.apiUrl,
+          token: values.token ?? (await fetchToken(instance, env, { ...defaultTokenRequest, org })),
+        };
+    const [file] = operands;
+    if (file === undefined && process.stdin.isTTY) {
+      makeFolder(instance.top);
+      await readRequests(join(instance.top, 'console-history'), async (text) => {
+        await sendAll(text, destination, json).catch((error: unknown) => {
+          if (!(error instanceof CliError)) throw error;
+          console.error(error.message);
+        });
+      });
+      return 0;
+    }
+    const isInput = file === undefined || file === '-';
+    const text = await readText(isInput ? Bun.stdin.stream() : openFile(file));
+    return (await sendAll(text, destination, json)) ? 0 : 1;
+  },
+);
+
+async function* openFile(file: string): Chunks {
+  try {
+    yield await Bun.file(userPath(file)).bytes();
+  } catch (cause) {
+    throw new CliError(`Cannot read ${file}.`, { cause });
+  }
+}
+
+/** Sends requests one after the other. Returns whether all succeeded. */
+async function sendAll(text: string, destination: Destination, asJson: boolean): Promise<boolean> {
+  let succeeded = true;
+  for (const request of parseConsole(text)) {
+    const response = await send(request, destination);
+    console.log(`${request.method} ${request.path}: ${formatResponse(response, asJson)}\n`);
+    succeeded &&= response.status < 400;
+  }
+  return succeeded;
+}

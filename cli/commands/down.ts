@@ -1,0 +1,21 @@
+import { withLock } from '../../local/lock.ts';
+import { program } from '../../local/program.ts';
+import { stopInstance } from '../../local/stop.ts';
+import { defineCommand } from './command.ts';
+
+export const down = defineCommand(
+  'down',
+  'stop everything that up started',
+  {
+    purpose: `Stops everything that ${program} up started. Keeps the data, unless --purge is given.`,
+    options: {
+      purge: { text: 'Also delete all data of the instance.' },
+    },
+    examples: ['down', 'down --purge'],
+  },
+  async ({ values: { purge }, instance }) => {
+    const ran = await withLock(instance.lockFile, () => stopInstance(instance, purge, console.log));
+    console.log(`${ran ? 'Stopped' : 'Nothing was running'}${purge ? ', data removed' : ''}.`);
+    return 0;
+  },
+);

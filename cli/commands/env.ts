@@ -1,0 +1,22 @@
+import { tryConnect } from '../../local/control.ts';
+import { endpointVariables, toEndpoints } from '../../local/endpoints.ts';
+import { program } from '../../local/program.ts';
+import { defineCommand } from './command.ts';
+
+export const env = defineCommand(
+  'env',
+  'print the addresses as KEY=value',
+  {
+    purpose:
+      'Prints the addresses of the engines and the API as KEY=value lines. If no instance is running, prints ' +
+      `those that ${program} up would use.`,
+    examples: ['env'],
+  },
+  async ({ instance, env }) => {
+    const control = await tryConnect(instance.name);
+    const variables = control?.env ?? endpointVariables(toEndpoints(instance, env));
+    control?.close();
+    for (const [key, value] of Object.entries(variables)) console.log(`${key}=${value}`);
+    return 0;
+  },
+);

@@ -1,0 +1,96 @@
+import { createReadStream, createWriteStream } from 'node:fs';
+import { pipeline } from 'node:stream/promises';
+import { CliError } from '../../local/cli-error.ts';
+import { onInterrupt } from '../../local/interrupt.ts';
+import { ProgressBar } from '../../src/commands/progress-bar.ts';
+import { toState } from '../../src/plan/states.ts';
+import type { Chunks } from '../../src/plan-files/sheets/decode.ts';
+import { type PlanAtRevision, PlanTable } from '../../src/plan-files/table/plan-table.ts';
+import { readExport } from '../import/api.ts';
+import { PlanFile, parsePlan } from '../import/read-plans.ts';
+import { endLine, maxLineBytes } from '../import/sender.ts';
+import { userPath } from '../user-path.ts';
+import { writeWhole } from '../write-whole.ts';
+import { apiOptions, openApi } from './api-options.ts';
+import { defineCommand } from './command.ts';
+
+export const exportPlans = defineCommand(
+  'export',
+  'export plans to a file',
+  {
+    purpose:
+      'Writes plans to a table with one row for each benefit (.xlsx or .csv), or one per line as JSON (.ndjson). The ' +
+      'command import reads all of them. A plan that a table cannot hold completely is left out, and named with the reason.',
+    options: {
+      out: { value: 'FILE', text: 'The file: .xlsx, .csv or .ndjson.' },
+      state: { value: 'STATE', text: 'Only plans of this state, such as TX.' },
+      year: { value: 'YEAR', text: 'Only plans of this year.' },
+      org: { value: 'ORG', text: 'Only plans of this organisation.' },
+      ...apiOptions,
+    },
+    exitCodes: '1 if a plan was left out, 130 if interrupted.',
+    examples: ['export --out plans.xlsx', 'export --state TX --year 2026 --out plans.csv'],
+  },
+  async ({ values, instance, env }) => {
+    const [, kind] = /\.(xlsx|csv|ndjson)$/.exec(values.out ?? '') ?? [];
+    if (values.out === undefined || kind === undefined)
+      throw new CliError('Name the file: --out plans.xlsx, plans.csv or plans.ndjson.');
+    const state = values.state === undefined ? undefined : toState(values.state);
+    if (values.state !== undefined && state === undefined)
+      throw new CliError(`There is no state "${values.state}". Give its code or name, such as TX or Texas.`);
+    if (values.year !== undefined && !/^\d{4}$/.test(values.year))
+      throw new CliError(`"${values.year}" is no year. Give one such as 2026.`);
+    const out = userPath(values.out);
+    const premiumsFile = out.replace(/csv$/, 'premiums.csv');
+    const table = kind === 'ndjson' ? undefined : new PlanTable();
+    const signal = onInterrupt();
+    const api = openApi(values, instance, env);
+    const bar = new ProgressBar();
+    let [written, left] = [0, 0];
+    const add = ({ plan, revision }: PlanAtRevision): boolean => {
+      const isWanted =
+        (values.org ?? plan._org) === plan._org &&
+        (state ?? plan.state) === plan.state &&
+        (values.year ?? String(plan.planYear)) === String(plan.planYear);
+      const loss = isWanted ? table?.add({ plan, revision }) : undefined;
+      if (loss !== undefined) bar.say(`${plan.objectId} does not fit into a table: ${loss}.`);
+      if (loss !== undefined) left++;
+      else if (isWanted) written++;
+      bar.at({ done: written, total: undefined, text: `${written} plans` });
+      return isWanted && loss === undefined;
+    };
+    await writeWhole(out, signal, async (path) => {
+      const plans = table === undefined ? path : `${path}.plans`;
+      const lines = readExport(api, signal, table === undefined ? '' : '&hasRevisions=true');
+      await pipeline(chooseLines(lines, add), createWriteStream(plans));
+      const read = () => readPlans(plans, signal);
+      if (kind === 'xlsx' && table !== undefined) await Bun.write(path, await table.toWorkbook(read));
+      if (kind !== 'csv' || table === undefined) return;
+      await pipeline(table.toCsv('plans', read), createWriteStream(path));
+      if (table.hasPremiums)
+        await writeWhole(premiumsFile, signal, (other) =>
+          pipeline(table.toCsv('premiums', read), createWriteStream(other)),
+        );
+    }).finally(() => bar.end());
+    console.error(`${written} plans exported to ${out}.`);
+    if (kind === 'csv' && table?.hasPremiums)
+      console.error(`What they cost a month is in ${premiumsFile}. Import both in one command.`);
+    if (left > 0) console.error(`${left} plans are left out. An .ndjson file can hold them.`);
+    return left > 0 ? 1 : 0;
+  },
+);
+
+/** Yields the lines whose plan is chosen. */
+async function* chooseLines(lines: Chunks, isChosen: (plan: PlanAtRevision) => boolean): Chunks {
+  for await (const line of lines) if (isChosen(parse(line))) yield endLine(line);
+}
+
+const parse = (line: Uint8Array): PlanAtRevision => parsePlan(new TextDecoder().decode(line));
+
+async function* readPlans(path: string, signal: AbortSignal): AsyncGenerator<PlanAtRevision> {
+  const file = new PlanFile(createReadStream(path), 0, maxLineBytes);
+  for await (const { bytes } of file.lines()) {
+    signal.throwIfAborted();
+    if (bytes !== undefined) yield parse(bytes);
+  }
+}

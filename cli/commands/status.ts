@@ -1,0 +1,68 @@
+import { tryConnect } from '../../local/control.ts';
+import { toEndpoints } from '../../local/endpoints.ts';
+import { findFaults } from '../../local/external.ts';
+import type { Environment, Instance } from '../../local/instance.ts';
+import { table } from '../../local/print.ts';
+import { program } from '../../local/program.ts';
+import { findPrimary } from '../../local/replicas.ts';
+import { listRunning } from '../../local/stop.ts';
+import { readState } from '../../local/supervisor/state.ts';
+import { defineCommand } from './command.ts';
+
+const notRunning = 3; // As in systemctl(1).
+
+export const status = defineCommand(
+  'status',
+  'show the state of every engine and process',
+  {
+    purpose:
+      'Prints the pid, port, health and restarts of every engine and process, and which Redis is the primary if there are several.',
+    options: {
+      json: { text: 'Print one JSON object.' },
+    },
+    exitCodes: `${notRunning} if the instance is not running.`,
+    examples: ['status', 'status --json'],
+  },
+  async ({ values, instance, env }) => {
+    const control = await tryConnect(instance.name);
+    const now = await control?.status();
+    control?.close();
+    const external = await Promise.all(externalServices(instance, env));
+    const primary = now?.env['REDIS_SENTINELS'] === undefined ? undefined : await findPrimary(instance);
+    if (values.json) {
+      const parts = [...external, ...(now?.parts ?? [])];
+      console.log(
+        JSON.stringify({ instance: instance.name, running: now !== undefined, primary, parts }, null, 2),
+      );
+    } else if (now === undefined) {
+      console.log(`The instance ${instance.name} is not running.${describeLeftovers(instance)}`);
+    } else {
+      const names = ['name', 'state', 'pid', 'port', 'health', 'restarts'] as const;
+      const rows = [...external, ...now.parts].map((part) => names.map((name) => part[name] ?? '-'));
+      console.log(table([names, ...rows]));
+      if (primary !== undefined) console.log(`\nThe primary of Redis is ${primary}.`);
+    }
+    return now === undefined ? notRunning : 0;
+  },
+);
+
+/** Returns the status of external services in the same form as that of parts. */
+function externalServices(instance: Instance, env: Environment) {
+  const endpoints = toEndpoints(instance, env);
+  return [...endpoints.external].map(async (name) => ({
+    name,
+    kind: 'external',
+    state: 'external',
+    pid: null,
+    port: null,
+    health: (await findFaults(endpoints, name)).every((fault) => fault === undefined) ? 'ok' : 'failing',
+    restarts: 0,
+  }));
+}
+
+/** Returns a note on processes that a killed supervisor has left running. */
+function describeLeftovers(instance: Instance): string {
+  const running = listRunning(readState(instance));
+  if (running.length === 0) return '';
+  return `\nStill running from an earlier start: ${running.join(', ')}. Stop them with ${program} down.`;
+}

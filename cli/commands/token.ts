@@ -1,0 +1,22 @@
+import { defaultTokenRequest, fetchToken } from '../../local/token.ts';
+import { defineCommand } from './command.ts';
+
+export const token = defineCommand(
+  'token',
+  'print a bearer token, valid for 8 hours',
+  {
+    purpose:
+      'Prints a bearer token on the last line. With AUTH_ISSUER, requests it from that issuer, which decides ' +
+      'its scopes and organisation. This needs AUTH_CLIENT_ID and AUTH_CLIENT_SECRET.',
+    options: {
+      scope: { default: defaultTokenRequest.scope, value: '"SCOPE …"', text: 'Scopes, separated by spaces.' },
+      org: { default: defaultTokenRequest.org, value: 'ORG', text: 'Organisation of the token.' },
+      subject: { default: defaultTokenRequest.subject, value: 'NAME', text: 'Subject of the token.' },
+    },
+    examples: ['token', 'token --scope "plans:read plans:admin" --org other.example'],
+  },
+  async ({ values, instance, env }) => {
+    console.log(await fetchToken(instance, env, values));
+    return 0;
+  },
+);

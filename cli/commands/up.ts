@@ -1,0 +1,160 @@
+import { read } from '../../local/api.ts';
+import { CliError } from '../../local/cli-error.ts';
+import { toEndpoints } from '../../local/endpoints.ts';
+import { engineKinds } from '../../local/engines/engine-kind.ts';
+import { followLogs } from '../../local/follow.ts';
+import { type Environment, type Instance, openInstance, replicasVariable } from '../../local/instance.ts';
+import { onInterrupt, untilAborted } from '../../local/interrupt.ts';
+import { examplePath, runMainJob } from '../../local/main-job.ts';
+import type { PartEvent } from '../../local/part.ts';
+import { type Print, seconds, table } from '../../local/print.ts';
+import { program } from '../../local/program.ts';
+import { type Started, startInstance } from '../../local/start.ts';
+import { fetchToken } from '../../local/token.ts';
+import { printUpgrades } from '../../local/upgrade-progress.ts';
+import { Names } from '../../src/names.ts';
+import { exampleQuestion, hasOwnPlans, writeExamples } from '../examples.ts';
+import { defineCommand } from './command.ts';
+
+export const up = defineCommand(
+  'up',
+  'start everything and check that it works',
+  {
+    purpose:
+      'Installs missing engines, starts them and the processes of Planbase, writes example plans, unless the store ' +
+      'has others, and finds one with eight queries. Then follows the logs until you press Ctrl-C, which stops ' +
+      'everything. If the plan is not found, everything keeps running and the exit code is 1.',
+    options: {
+      detach: { text: `Run in the background. Stop with ${program} down.` },
+      engines: {
+        value: 'containers|packages',
+        text: 'How to run Redis, RabbitMQ and Elasticsearch. Default: as before; at first as containers if Docker can run them.',
+      },
+      replicas: {
+        text: 'Run three Redis with three Sentinels, from packages. They stay until their data is deleted.',
+      },
+    },
+    examples: ['up', 'up --detach', 'up --engines packages', 'up --replicas'],
+  },
+  async ({ values, instance: { name }, env: given }) => {
+    const env = values.replicas ? { ...given, [replicasVariable]: '1' } : given;
+    const instance = openInstance(name, env);
+    const wanted = values.engines ?? (instance.hasReplicas ? 'packages' : undefined);
+    const engines = engineKinds.find((kind) => kind === wanted);
+    if (engines !== wanted) throw new CliError(`--engines must be ${engineKinds.join(' or ')}.`);
+    if (engines === 'containers' && instance.hasReplicas)
+      throw new CliError(
+        'Redis has replicas only with --engines packages. For containers, see docs/containers.md.',
+      );
+    const begin = performance.now();
+    const print: Print = (text) => console.log(`${seconds(performance.now() - begin).padStart(8)}  ${text}`);
+    const signal = onInterrupt();
+
+    const stopPrinting = printUpgrades(instance, print);
+    const started = await startInstance({
+      ...{ instance, env, engines, print, signal },
+      onEvent: eventPrinter(print),
+    }).finally(stopPrinting);
+    if (started.already) {
+      started.control.close();
+      if (values.replicas && started.control.env['REDIS_SENTINELS'] === undefined)
+        throw new CliError(`Already running, without replicas. Stop it first: ${program} down`);
+      console.log(`Already running. See ${program} status.\n\n${addresses(instance, env)}`);
+      return 0;
+    }
+    const { control } = started;
+    const code = await Promise.race([
+      mainJob(instance, env, print, signal),
+      untilAborted(signal).then(() => 130),
+    ]);
+    if (values.detach && !signal.aborted) {
+      await control.release();
+      control.close();
+      console.log(`\nRunning in the background. Stop with ${program} down.`);
+      return code;
+    }
+    return stayUntilInterrupted(instance, started, signal, code);
+  },
+);
+
+async function stayUntilInterrupted(
+  instance: Instance,
+  { control }: Started,
+  signal: AbortSignal,
+  code: number,
+): Promise<number> {
+  const parts = (await control.status()).parts.map((part) => part.name);
+  const width = Math.max(...parts.map((part) => part.length));
+  if (!signal.aborted) console.log('\nFollowing the logs. Ctrl-C stops everything.\n');
+  const unfollow = followLogs(instance, parts, (part, line) =>
+    console.log(`${part.padEnd(width)} │ ${line}`),
+  );
+  await Promise.race([untilAborted(signal), control.closed]);
+  unfollow();
+  if (!signal.aborted) {
+    throw new CliError(`The supervisor has exited. If you did not stop it, run ${program} down to clean up.`);
+  }
+  await control.down();
+  return code;
+}
+
+async function mainJob(
+  instance: Instance,
+  env: Environment,
+  print: Print,
+  signal: AbortSignal,
+): Promise<number> {
+  const { apiUrl, redisUrl, elasticsearchUrls } = toEndpoints(instance, env);
+  const [elasticsearchUrl] = elasticsearchUrls;
+  if (elasticsearchUrl === undefined) throw new CliError('ELASTICSEARCH_URLS is empty.');
+  try {
+    const token = await fetchToken(instance, env);
+    const names = new Names(env['NAME_PREFIX'] || undefined);
+    const isOwn = await hasOwnPlans({ redisUrl, names }, { instance, token, print });
+    if (isOwn && (await read({ url: apiUrl, token }, examplePath)) === undefined) {
+      console.log(`\nThe store has plans, so no examples were written.\n\n${addresses(instance, env)}`);
+      return 0;
+    }
+    const { text, isFound } = await runMainJob({ instance, apiUrl, elasticsearchUrl, token, print });
+    if (!isOwn) await writeExamples({ instance, apiUrl, token, print }, signal);
+    console.log(`\n${text}\n\n${addresses(instance, env)}\n`);
+    console.log(
+      'Read a plan, or ask which silver plans a 40-year-old can buy in Harris County, Texas, and at what price:\n',
+    );
+    const request = `curl -H 'Authorization: Bearer ${token}'`;
+    console.log(`${request} ${apiUrl}${examplePath}\n${request} '${apiUrl}${exampleQuestion}'`);
+    if (isFound) return 0;
+  } catch (error) {
+    // After Ctrl-C, the engines stop, and requests fail.
+    if (signal.aborted || !(error instanceof CliError)) throw error;
+    console.error(`\n${error.message}`);
+  }
+  return 1;
+}
+
+function addresses(instance: Instance, env: Environment): string {
+  const { apiUrl, authIssuer, redisUrl, elasticsearchUrls, external } = toEndpoints(instance, env);
+  const management = external.has('rabbitmq')
+    ? 'as in RABBITMQ_URL'
+    : `http://127.0.0.1:${instance.ports.rabbitmqManagement} (user and password: ${program} env)`;
+  return table([
+    ['API', apiUrl],
+    ['See plans', `${apiUrl}/explore`],
+    ['Try it out', `${apiUrl}/docs`],
+    ['Issuer', authIssuer],
+    ['Redis', redisUrl],
+    ['RabbitMQ', management],
+    ['Elasticsearch', elasticsearchUrls.join(' ')],
+  ]);
+}
+
+/** Returns a listener that prints when parts start and stop, and how long they took to be ready. */
+function eventPrinter(print: Print): (event: PartEvent) => void {
+  const startedAtMs = new Map<string, number>();
+  return ({ part, state, detail, atMs }) => {
+    if (state === 'starting') startedAtMs.set(part, atMs);
+    const tookMs = atMs - (startedAtMs.get(part) ?? 0);
+    const note = state === 'ready' ? `(${seconds(tookMs)})` : (detail ?? '');
+    print(`${part.padEnd(18)}${state === 'backoff' ? '' : `${state} `}${note}`);
+  };
+}

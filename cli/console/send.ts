@@ -1,0 +1,54 @@
+import { CliError, throwUnreachable } from '../../local/cli-error.ts';
+import type { ConsoleRequest } from './parse.ts';
+
+export interface Destination {
+  readonly url: string;
+  /** Token for the API; undefined for Elasticsearch. */
+  readonly token: string | undefined;
+}
+
+export interface ConsoleResponse {
+  readonly status: number;
+  /** Parsed if it is JSON, otherwise text. */
+  readonly body: unknown;
+  readonly tookMs: number;
+}
+
+const timeoutMs = 30_000;
+const search = /^(?:[^/]+\/)?_search$/;
+
+/** Sends a request. For the API, `_search` becomes `POST /v1/search`, and the name of an index is ignored. */
+export async function send(request: ConsoleRequest, { url, token }: Destination): Promise<ConsoleResponse> {
+  const { method, path, body } = token === undefined ? forElasticsearch(request) : forApi(request);
+  const begin = performance.now();
+  const response = await fetch(`${url.replace(/\/$/, '')}/${path}`, {
+    method,
+    headers: {
+      ...(token !== undefined && { authorization: `Bearer ${token}` }),
+      ...(body !== undefined && { 'content-type': 'application/json' }),
+    },
+    ...(body !== undefined && { body }),
+    signal: AbortSignal.timeout(timeoutMs),
+  }).catch((cause) => throwUnreachable(url, cause));
+  const text = await response.text();
+  const isJson = response.headers.get('content-type')?.includes('json') === true;
+  return {
+    status: response.status,
+    body: isJson && text !== '' ? JSON.parse(text) : text,
+    tookMs: performance.now() - begin,
+  };
+}
+
+/** Converts a GET with a body to POST: fetch forbids it, and Elasticsearch treats both alike. */
+function forElasticsearch(request: ConsoleRequest): ConsoleRequest {
+  return request.method === 'GET' && request.body !== undefined ? { ...request, method: 'POST' } : request;
+}
+
+function forApi(request: ConsoleRequest): ConsoleRequest {
+  const { path, line, body = '{}' } = request;
+  if (search.test(path)) return { ...request, method: 'POST', path: 'v1/search', body };
+  if (path.startsWith('v1/')) return request;
+  throw new CliError(
+    `The API has no ${path} (line ${line}): use _search or a path below /v1, or --direct for Elasticsearch.`,
+  );
+}

@@ -1,0 +1,39 @@
+import { CliError, throwUnreachable } from '../../local/cli-error.ts';
+import { toReason } from '../../src/lib/error-reason.ts';
+import { PlanFile } from './read-plans.ts';
+import { maxLineBytes, readReason } from './sender.ts';
+
+/** An API, and tokens for it. */
+export interface Api {
+  readonly url: string;
+  readonly newToken: () => Promise<string>;
+}
+
+/** Sends a GET request. Throws a CliError unless it succeeds, or has one of the expected statuses. */
+export async function get(
+  { url, newToken }: Api,
+  path: string,
+  signal: AbortSignal,
+  expected: readonly number[] = [],
+): Promise<Response> {
+  const headers = { authorization: `Bearer ${await newToken()}` };
+  const response = await fetch(url + path, { headers, signal }).catch((cause) => {
+    signal.throwIfAborted();
+    return throwUnreachable(url, cause);
+  });
+  if (response.ok || expected.includes(response.status)) return response;
+  throw new CliError(`${url}${path} responded ${response.status}: ${await readReason(response)}`);
+}
+
+/** Yields the lines of an export without its marks. Throws a CliError if it is incomplete. */
+export async function* readExport(api: Api, signal: AbortSignal, query = ''): AsyncGenerator<Uint8Array> {
+  const { body } = await get(api, `/v1/exports?hasMarks=true${query}`, signal);
+  const file = new PlanFile(body ?? new Blob().stream(), 0, maxLineBytes);
+  try {
+    for await (const { bytes } of file.lines()) if (bytes !== undefined) yield bytes;
+  } catch (cause) {
+    signal.throwIfAborted();
+    throw new CliError(`The export broke off: ${toReason(cause)}. Run the command again.`, { cause });
+  }
+  if (!file.isComplete) throw new CliError('The export lacks its end. Run the command again.');
+}

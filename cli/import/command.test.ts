@@ -1,0 +1,468 @@
+import { afterAll, beforeEach, expect, setDefaultTimeout, spyOn, test } from 'bun:test';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { CliError } from '../../local/cli-error.ts';
+import { openInstance } from '../../local/instance.ts';
+import { type LineDocument, readLine } from '../../src/handlers/imports/read-line.ts';
+import { objectOwned, outdated } from '../../src/handlers/problems.ts';
+import { readLines } from '../../src/json/lines.ts';
+import { problem } from '../../src/routes/answer.ts';
+import { planNumber } from '../../test/support/plans.ts';
+import { importPlans } from '../commands/import.ts';
+
+setDefaultTimeout(120_000);
+
+/** A plan in the API below; without a body if it was deleted. */
+type Stored = LineDocument & { readonly revision: number; readonly actor: string };
+
+/** All revisions in the API, by plan. It reads lines and reports conflicts with the code of the real one. */
+const history = new Map<string, readonly Stored[]>();
+let newest = 1_796_088_011_987_654;
+/** Who changes the plans. */
+let actor = 'me';
+
+const stored = () =>
+  [...history.values()].flatMap((revisions) => revisions.slice(-1)).filter(({ body }) => body !== '');
+
+function write(line: number, bytes: Uint8Array | undefined, existing: string | null) {
+  const read = readLine(bytes, 100_000);
+  if ('refused' in read) return { line, status: read.refused.status, problem: read.refused.body };
+  const { document } = read;
+  const { plan: objectId, base } = document;
+  const former = stored().find(({ plan }) => plan === objectId);
+  const answer = (status: number, outcome: string) => {
+    if (outcome !== 'unchanged')
+      history.set(objectId, [...(history.get(objectId) ?? []), { ...document, actor, revision: ++newest }]);
+    return { line, objectId, status, etag: `"${newest}"`, outcome };
+  };
+  if (document.body === '') return answer(204, former === undefined ? 'unchanged' : 'deleted');
+  if (former?.body === document.body) return answer(200, 'unchanged');
+  const refuse = (problem: { status: number; body: object }) => ({
+    ...{ line, objectId, status: problem.status, problem: problem.body },
+  });
+  if (former !== undefined && existing === 'keep') return refuse(problem('already-exists'));
+  if (base !== undefined && base !== String(former?.revision ?? 0)) return refuse(outdated());
+  const clashes = document.objects.flatMap((object) => {
+    const owner = stored().find(({ plan, objects }) => plan !== objectId && objects.includes(object));
+    return owner === undefined ? [] : [{ objectId: object, owner: owner.plan }];
+  });
+  if (clashes.length > 0) return refuse(objectOwned(clashes, document.body));
+  return former === undefined ? answer(201, 'created') : answer(200, 'replaced');
+}
+
+/** After so many lines, the token has expired. */
+let maxLines = Number.POSITIVE_INFINITY;
+/** What somebody else does after the command has read the stored plans. */
+let beforeImport = () => {};
+/** Of an operator, who may import plans for other organisations. */
+const claims = JSON.stringify({ org: 'example.com', sub: 'me', scope: 'plans:admin' });
+const bearer = `.${Buffer.from(claims).toString('base64url')}.`;
+const api = Bun.serve({
+  hostname: '127.0.0.1',
+  port: 0,
+  async fetch(request) {
+    const { pathname, searchParams } = new URL(request.url);
+    if (pathname === '/v1/exports') {
+      const lines = stored().map(({ revision, body }) => `{"revision":${revision},"plan":${body}}\n`);
+      return new Response(`${lines.join('')}{"token":"1.1","complete":true}\n`);
+    }
+    const [, plan = '', revision] = /^\/v1\/plans\/(.+)\/revisions(?:\/(\d+))?$/.exec(pathname) ?? [];
+    if (plan !== '') {
+      const revisions = history.get(decodeURIComponent(plan)) ?? [];
+      const toOperation = ({ actor }: Stored) => (actor === 'repair' ? 'repair' : 'replace');
+      const items = revisions.map((each) => ({ operation: toOperation(each), actor: each.actor })).reverse();
+      if (revision === undefined) return Response.json({ items });
+      const found = revisions.find((each) => each.revision === Number(revision));
+      if (found === undefined) return Response.json({}, { status: 404 });
+      return new Response(
+        `{"operation":"${toOperation(found)}","actor":"${found.actor}","plan":${found.body}}`,
+      );
+    }
+    const lines = readLines(new Blob([await request.arrayBuffer()]).stream().getReader(), 100_000);
+    beforeImport();
+    const answers = await Array.fromAsync(lines, ({ number, bytes }) =>
+      number > maxLines ? { line: number, status: 401 } : write(number, bytes, searchParams.get('existing')),
+    );
+    const all = [...answers, { token: String(newest) }];
+    return new Response(all.map((line) => `${JSON.stringify(line)}\n`).join(''));
+  },
+});
+const folder = await mkdtemp(join(tmpdir(), 'planbase-command-'));
+const file = join(folder, 'plans.json');
+afterAll(async () => {
+  await api.stop(true);
+  await rm(folder, { recursive: true });
+});
+beforeEach(() => {
+  history.clear();
+  beforeImport = () => {};
+  actor = 'me';
+  maxLines = Number.POSITIVE_INFINITY;
+});
+
+const instance = openInstance('test', process.env);
+
+/** Imports a text, or without one the same file as before. */
+async function run(text?: string | Uint8Array, ...options: readonly string[]) {
+  if (text !== undefined) await Bun.write(file, text);
+  const args = [file, '--url', api.url.origin, '--token', bearer, ...options];
+  const result = { printed: '', output: '', code: 1 };
+  using _log = spyOn(console, 'log').mockImplementation((line) => {
+    result.printed += `${line}\n`;
+  });
+  using _error = spyOn(console, 'error').mockImplementation((line) => {
+    result.output += `${line}\n`;
+  });
+  using _write = spyOn(process.stderr, 'write').mockImplementation((text) => {
+    result.output += text;
+    return true;
+  });
+  try {
+    result.code = await importPlans.run(args, { instance, env: process.env });
+  } catch (error) {
+    if (!(error instanceof CliError)) throw error;
+    result.output += error.message;
+  }
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.removeAllListeners(signal);
+  return result;
+}
+
+const bodies = () => stored().map(({ body }) => JSON.parse(body));
+
+test('replaces plans that have exchanged their objects', async () => {
+  const [first, second, third] = [planNumber('1'), planNumber('2'), planNumber('3')];
+  expect(await run(JSON.stringify([first, second, third], null, 2))).toMatchObject({ code: 0 });
+  const changed = [
+    { ...first, linkedPlanServices: second.linkedPlanServices, planCostShares: second.planCostShares },
+    { ...second, linkedPlanServices: third.linkedPlanServices, planCostShares: first.planCostShares },
+    { ...third, linkedPlanServices: first.linkedPlanServices },
+  ];
+  const { code, output } = await run(JSON.stringify(changed), '--replace');
+  expect(output).toContain('3 replaced');
+  expect(output).toContain(`Change-Token: ${newest}`);
+  expect([code, bodies(), await Bun.file(`${file}.failed.ndjson`).exists()]).toEqual([0, changed, false]);
+});
+
+test('keeps conflicts with other plans as failures, and says why', async () => {
+  const [first, second] = [planNumber('1'), planNumber('2')];
+  await run(`${JSON.stringify(first)}\n${JSON.stringify(second)}`);
+  const changed = { ...first, planCostShares: second.planCostShares };
+  const { code, output } = await run(JSON.stringify(changed), '--replace');
+  expect(output).toContain(`Line 1: These objectIds are already in use`);
+  expect(output).toContain('1 lines failed');
+  expect(await Bun.file(`${file}.failed.ndjson`).json()).toMatchObject({ line: 1, status: 409 });
+  expect([code, bodies()]).toEqual([1, [first, second]]);
+});
+
+test('--dry-run compares lines with the stored plans', async () => {
+  const [first, second, third] = [planNumber('1'), planNumber('2'), planNumber('3')];
+  await run(JSON.stringify([first, second]));
+  const { printed } = await run(JSON.stringify([first, { ...second, planType: 'HMO' }, third]), '--dry-run');
+  expect(printed).toStartWith(
+    `changed  ${second.objectId}\n  planType: ${second.planType} → HMO\nnew      ${third.objectId}\n`,
+  );
+  expect(printed).toContain('1 unchanged');
+});
+
+test('an interrupted import of lines continues with its counts and failures, unless the file has changed', async () => {
+  const text = ['{}', ...['1', '2'].map((name) => JSON.stringify(planNumber(name))), '{}'].join('\n');
+  maxLines = 2;
+  await run(text);
+  maxLines = 1;
+  await run();
+  maxLines = 2;
+  const { output } = await run();
+  expect(output).toMatch(/4 lines .* 2 failed {2}2 created/);
+  expect((await Bun.file(`${file}.failed.ndjson`).text()).match(/(?<="line":)\d/g)).toEqual(['1', '4']);
+  await run(text);
+  maxLines = Number.POSITIVE_INFINITY;
+  expect((await run(`${text}\n`)).output).not.toContain('Resuming');
+  // A finished import leaves no position behind.
+  expect((await run()).output).not.toContain('Resuming');
+});
+
+test('reports an incomplete export', async () => {
+  expect(await run(`${JSON.stringify(planNumber('1'))}\n{"token":"1.1"}\n`)).toMatchObject({
+    code: 1,
+    output: expect.stringContaining('incomplete export'),
+  });
+});
+
+test('takes no further file with standard input', () => {
+  const args = ['cli/main.ts', 'import', '-', 'plans.ndjson'];
+  const { exitCode, stderr } = Bun.spawnSync([process.execPath, ...args]);
+  expect([exitCode, stderr.toString()]).toEqual([1, expect.stringContaining('- alone for standard input')]);
+});
+
+const table = `plan,planYear,planType,issuer,validFrom,deductible,benefit,covered,copay
+P,2026,PPO,A,2026-01-01,0,X-ray,yes,$30
+Q,2026,PPO,A,2026-01-01,0,X-ray,yes,$30
+`;
+
+test('--dry-run prints what would change, and stores nothing', async () => {
+  await run(table);
+  const before = bodies();
+  const changed = table.replace('$30\n', '$35\n').replace('Q,2026', 'R,2026');
+  const { printed, code } = await run(changed, '--dry-run');
+  expect(printed.split('\n')).toEqual([
+    'changed  example.com:P:2026',
+    '  X-ray, copay: $30 → $35',
+    'new      example.com:R:2026',
+    'missing  example.com:Q:2026',
+    '1 new  1 changed  0 deleted  0 kept  0 unchanged  1 missing  0 invalid',
+    '',
+  ]);
+  expect([code, bodies()]).toEqual([0, before]);
+  const other = table.replace('copay', 'coinsurance').replace('0,X-ray,yes,$30', '5,X-ray,yes,7%');
+  const { printed: amounts } = await run(other, '--dry-run');
+  for (const text of ['  deductible: $0 → $5\n', '  X-ray, coinsurance: nothing → 7%\n'])
+    expect(amounts).toContain(text);
+  const invalid = await run('{"objectId":"x"}\n', '--dry-run');
+  expect([invalid.code, invalid.printed]).toEqual([
+    1,
+    expect.stringContaining('invalid  line 1: Fix the places'),
+  ]);
+});
+
+test('--dry-run misses no plans of other years and issuers', async () => {
+  await run(`${table}Q,2025,PPO,A,2025-01-01,0,X-ray,yes,$30\nR,2026,PPO,B,2026-01-01,0,X-ray,yes,$30\n`);
+  expect((await run(table, '--dry-run')).printed).toContain('2 unchanged  0 missing');
+});
+
+test.each([
+  ['changed', 'P'],
+  ['created', 'R'],
+])('a table does not replace a plan that is %s during the import', async (_, name) => {
+  await run(table);
+  const objectId = `example.com:${name}:2026`;
+  beforeImport = () => {
+    const line = JSON.stringify(bodies()[0]).replaceAll('example.com:P:2026', objectId).replace('PPO', 'EPO');
+    write(1, Buffer.from(line), 'replace');
+  };
+  const { code } = await run(table.replace('P,2026,PPO', `${name},2026,HMO`), '--replace');
+  expect([code, bodies().find((plan) => plan.objectId === objectId).planType]).toEqual([1, 'EPO']);
+});
+
+test('files of CMS with prices alone give stored plans their premiums', async () => {
+  await run(`plan,planYear,planType,state,validFrom,deductible,benefit,covered,attribute hiosPlanId,attribute serviceAreaId
+P,2026,PPO,WY,2026-01-01,0,X-ray,yes,11111WY0010001-01,S1`);
+  const [areas, places] = [join(folder, 'areas.csv'), join(folder, 'places.csv')];
+  await Bun.write(
+    areas,
+    'BusinessYear,StateCode,IssuerId,ServiceAreaId,CoverEntireState\n2026,WY,11111,S1,Yes',
+  );
+  await Bun.write(places, 'State Code,FIPS County Code,Rating Area\nWY,56001,1');
+  await run(
+    'BusinessYear,PlanId,RatingAreaId,Age,IndividualRate\n2026,11111WY0010001,1,21,300',
+    areas,
+    places,
+    '--replace',
+  );
+  expect(bodies()).toMatchObject([
+    { benefits: [{ name: 'X-ray' }], premiums: [{ counties: ['56001'], prices: { '21': 300 } }] },
+  ]);
+});
+
+test('files of CMS replace all values of a stored plan, also those that they no longer have', async () => {
+  const benefits = join(folder, 'benefits.csv');
+  const importYear = async (end: string, ...rows: string[]) => {
+    await Bun.write(benefits, ['PlanId,BenefitName,IsCovered,CopayInnTier1', ...rows].join('\n'));
+    const header =
+      'BusinessYear,PlanId,PlanType,PlanEffectiveDate,TEHBDedInnTier1Individual,PlanExpirationDate';
+    return await run(`${header}\n2026,P,PPO,1/1/2026,$0,${end}`, benefits, '--replace');
+  };
+  await importYear('12/31/2026', 'P,Scan,Covered,$5', 'P,Visit,Covered,$6');
+  expect((await importYear('', 'P,Scan,Covered,$7')).output).toContain('keeps what the file lacks: Visit');
+  expect([bodies()[0].validTo, copays()]).toEqual([undefined, ['Scan 7', 'Visit 6']]);
+});
+
+test('deletes plans, and --dry-run says which', async () => {
+  await run(`${table}R,2026,PPO,A,2026-01-01,0,X-ray,yes,$30\n`);
+  const ids = ['P', 'Q', 'S'].map((name) => `example.com:${name}:2026`);
+  const [first] = stored();
+  const lines = ids.map((id) => `{"revision":${first?.revision},"delete":"${id}"}\n`).join('');
+  const { printed, code } = await run(lines, '--dry-run');
+  expect([code, printed]).toEqual([
+    0,
+    `deleted  ${ids[0]}\nkept     ${ids[1]}\n0 new  0 changed  1 deleted  1 kept  1 unchanged  0 missing  0 invalid\n`,
+  ]);
+  const { output } = await run(lines);
+  expect(output).toContain('2 deleted  1 unchanged');
+  expect(bodies()).toMatchObject([{ objectId: 'example.com:R:2026' }]);
+});
+
+/** Two services of a plan, whose codes begin alike. Each row has the revision if it is known. */
+const prices = (visit: string, scan: string, revision?: number): string => {
+  const end = revision === undefined ? '' : `,r${revision}`;
+  return [
+    `plan,planYear,planType,validFrom,deductible,benefit,covered,copay${revision === undefined ? '' : ',revision'}`,
+    `P,2026,PPO,2026-01-01,0,Scan review,yes,${visit}${end}`,
+    `P,2026,,,,Scan,yes,${scan}${end}`,
+  ].join('\n');
+};
+
+/** Imports a table as somebody else, and returns the new revision of the plan. */
+async function changeAs(somebody: string, text: string): Promise<number> {
+  actor = somebody;
+  await run(text, '--replace', '--overwrite');
+  actor = 'me';
+  return stored()[0]?.revision ?? 0;
+}
+
+const copays = () => bodies()[0].benefits.map(({ name, copay }: never) => `${name} ${copay}`);
+
+test('a table does not replace what somebody else has corrected, except with --overwrite', async () => {
+  await run(prices('$30', '$90'));
+  await changeAs('ann', prices('$31', '$90'));
+  const { code, output } = await run(prices('$35', '$90'), '--replace');
+  expect([code, output]).toEqual([
+    1,
+    expect.stringContaining('example.com:P:2026: kept, because ann has changed it.'),
+  ]);
+  expect(copays()).toEqual(['Scan 90', 'Scan review 31']);
+  expect(await run(prices('$35', '$90'), '--replace', '--overwrite')).toMatchObject({ code: 0 });
+  expect(copays()).toEqual(['Scan 90', 'Scan review 35']);
+});
+
+test('an export changes only what was edited since, whoever has changed the rest', async () => {
+  await run(prices('$30', '$90'));
+  const [{ revision } = { revision: 0 }] = stored();
+  await changeAs('ann', prices('$30', '$95'));
+  const edited = prices('$35', '$90', revision);
+  expect((await run(edited, '--replace')).output).toContain('ann has changed it');
+  expect(await run(edited, '--replace', '--overwrite')).toMatchObject({ code: 0 });
+  expect(copays()).toEqual(['Scan 95', 'Scan review 35']);
+  // Both have changed one price. One's own newer changes stay without an option.
+  const { code, output } = await run(prices('$30', '$99', revision), '--replace');
+  expect([code, output]).toEqual([
+    1,
+    expect.stringContaining('Scan stays $95.00: it was changed after the export, and the file says $99.00'),
+  ]);
+  // A value that was changed back in the file does not stay without a word.
+  expect(output).toContain(
+    'Scan review, copay stays $35: it was changed after the export, and the file says $30',
+  );
+  expect(copays()).toEqual(['Scan 95', 'Scan review 35']);
+});
+
+test('an export of the newest revision replaces it, whoever has written that', async () => {
+  const revision = await changeAs('ann', prices('$30', '$90'));
+  expect(await run(prices('$35', '$90', revision), '--replace')).toMatchObject({ code: 0 });
+  expect(copays()).toEqual(['Scan 90', 'Scan review 35']);
+});
+
+test('a repair does not count as a change by somebody else', async () => {
+  await run(prices('$30', '$90'));
+  await changeAs('repair', prices('$30', '$95'));
+  expect(await run(prices('$35', '$90'), '--replace')).toMatchObject({ code: 0 });
+  await changeAs('ann', prices('$31', '$90'));
+  await changeAs('repair', prices('$31', '$95'));
+  expect((await run(prices('$35', '$90'), '--replace')).output).toContain('ann has changed it');
+});
+
+test('names a revision that was damaged, and a plan that was deleted after the export', async () => {
+  await run(prices('$30', '$90'));
+  const [{ revision } = { revision: 0 }] = stored();
+  for (const damaged of ['1.79609E+15', `r${revision}0`, `r${revision - 1}`]) {
+    const text = prices('$35', '$90', revision).replaceAll(`r${revision}`, damaged);
+    const { code, output } = await run(text, '--replace');
+    expect([code, output]).toEqual([1, expect.stringMatching(/revision: "|never had the revision/)]);
+  }
+  await run(`{"revision":${revision},"delete":"example.com:P:2026"}`);
+  const { output } = await run(prices('$35', '$90', revision), '--replace');
+  expect(output).toContain('not imported, because it was deleted after the export');
+  expect(stored()).toEqual([]);
+});
+
+test('services and values that a table lacks stay, except with --remove-missing', async () => {
+  await run(prices('$30', '$90'));
+  const only = 'plan,planYear,benefit,copay\nP,2026,Scan review,$35';
+  expect((await run(only)).output).toContain('add --replace');
+  const kept = 'keeps what the file lacks: Scan. To remove it, add --remove-missing.';
+  expect(await run(only, '--dry-run')).toMatchObject({
+    ...{ code: 1, output: '' },
+    printed: expect.stringContaining(
+      `changed  example.com:P:2026\n  Scan review, copay: $30 → $35\n  ${kept}`,
+    ),
+  });
+  expect(await run(only, '--replace')).toMatchObject({ code: 1, output: expect.stringContaining(kept) });
+  expect(copays()).toEqual(['Scan 90', 'Scan review 35']);
+  expect(await run(only, '--replace', '--remove-missing')).toMatchObject({ code: 0 });
+  expect(copays()).toEqual(['Scan review 35']);
+});
+
+test('a stored plan is not replaced by one with an unreadable cell, or that has lost its zeros', async () => {
+  const zeros = prices('$30', '$90').replaceAll('P,', '00123,');
+  await run(zeros);
+  const unreadable = await run(zeros.replace('$30', '#REF!').replace('$90', '$95'), '--replace');
+  expect(unreadable).toMatchObject({
+    code: 1,
+    output: expect.stringContaining('copay: "#REF!" is an error'),
+  });
+  expect(copays()).toEqual(['Scan 90', 'Scan review 30']);
+  const lost = zeros.replaceAll('00123', '123');
+  for (const options of [[], ['--replace']]) {
+    expect(await run(lost, ...options)).toMatchObject({
+      ...{ code: 1, output: expect.stringContaining('there is a plan 00123') },
+    });
+  }
+  expect(stored()).toHaveLength(1);
+});
+
+test('says which premiums belong to no plan', async () => {
+  const premiums = 'plan,planYear,ratingArea,age 0\nP,2026,1,300';
+  for (const options of [[], ['--replace'], ['--dry-run']]) {
+    const { code, output, printed } = await run(premiums, ...options);
+    expect([code, output + printed]).toEqual([
+      1,
+      expect.stringContaining('there is no such plan, so its premiums are left out'),
+    ]);
+  }
+});
+
+test('--strict imports nothing if a cell is unreadable', async () => {
+  const unclear = table.replace('$30\nQ', 'ask us\nQ');
+  const strict = await run(unclear, '--strict');
+  expect(strict).toMatchObject({ code: 1, output: expect.stringContaining('row 2, copay: "ask us"') });
+  expect(bodies()).toEqual([]);
+  expect(await run(unclear)).toMatchObject({ code: 1 });
+  expect(bodies()).toHaveLength(2);
+  expect(await run(table, '--strict', '--replace')).toMatchObject({ code: 0 });
+});
+
+test('an interrupted import continues, but starts again for another organisation', async () => {
+  maxLines = 1;
+  expect(await run(table)).toMatchObject({ code: 1, output: expect.stringContaining('again to resume') });
+  const listIds = () => bodies().map(({ objectId }) => objectId);
+  expect(listIds()).toEqual(['example.com:P:2026']);
+  maxLines = Number.POSITIVE_INFINITY;
+  expect(await run(undefined, '--org', 'other.example')).toMatchObject({ code: 0 });
+  expect(listIds()).toEqual(['example.com:P:2026', 'other.example:P:2026', 'other.example:Q:2026']);
+  maxLines = 1;
+  await run(`${table}R,2026,PPO,A,2026-01-01,0,X-ray,yes,$30\n`, '--replace', '--overwrite');
+  maxLines = Number.POSITIVE_INFINITY;
+  const { output } = await run(undefined, '--replace', '--overwrite');
+  expect(output).toContain('Resuming after line 1.');
+  expect(listIds()).toContain('example.com:R:2026');
+});
+
+test('--out converts without an API', async () => {
+  const out = join(folder, 'out.ndjson');
+  expect(await run(table, '--out', out)).toMatchObject({ code: 0 });
+  const plans = (await Bun.file(out).text()).trimEnd().split('\n');
+  expect(plans.map((plan) => JSON.parse(plan).objectId)).toEqual([
+    'example.com:P:2026',
+    'example.com:Q:2026',
+  ]);
+  // To another program, too.
+  const pipe = join(folder, 'pipe');
+  Bun.spawnSync(['mkfifo', pipe]);
+  const reader = Bun.spawn(['cat', pipe], { stdout: 'pipe' });
+  expect(await run(undefined, '--out', pipe)).toMatchObject({ code: 0 });
+  expect(await reader.stdout.text()).toBe(`${plans.join('\n')}\n`);
+  // Even onto itself.
+  expect(await run(`[\n${plans.join(',\n')}\n]`, '--out', file)).toMatchObject({ code: 0 });
+  expect(await Bun.file(file).text()).toBe(`${plans.join('\n')}\n`);
+  expect(bodies()).toEqual([]);
+});

@@ -1,0 +1,85 @@
+import { readLine } from '../../src/handlers/imports/read-line.ts';
+import type { Line } from '../../src/json/lines.ts';
+import { describeChanges } from '../../src/plan/describe.ts';
+import type { Plan } from '../../src/plan/make.ts';
+import type { Decision } from '../../src/plan-files/decide.ts';
+import { readNewest } from '../../src/plan-files/revisions.ts';
+import type { ExportedPlans } from './exported-plans.ts';
+import { explain } from './failures.ts';
+import { maxLineBytes } from './sender.ts';
+import { describeNote } from './table-import.ts';
+
+/** What an import would do with a plan or a line. */
+interface Comparison {
+  readonly kind: keyof typeof none;
+  readonly text: string;
+  readonly changes?: readonly string[];
+  /** What would not be as the file says. */
+  readonly notes?: readonly string[];
+}
+
+const none = { new: 0, changed: 0, deleted: 0, kept: 0, unchanged: 0, missing: 0, invalid: 0 };
+
+/**
+ * Prints what an import with `--replace` would do, and stored plans that the file lacks. Returns the exit code: 0 if the
+ * store would be as the file says.
+ */
+export async function printComparisons(
+  comparisons: AsyncIterable<Comparison>,
+  stored: ExportedPlans,
+): Promise<number> {
+  const counts = { ...none };
+  let isWhole = true;
+  const list = ({ kind, text, changes = [], notes = [] }: Comparison): void => {
+    counts[kind]++;
+    isWhole &&= kind !== 'invalid' && notes.length === 0;
+    if (kind !== 'unchanged' || notes.length > 0) console.log(`${kind.padEnd(8)} ${text}`);
+    for (const detail of [...changes, ...notes.map((note) => `${note}.`)]) console.log(`  ${detail}`);
+  };
+  for await (const comparison of comparisons) list(comparison);
+  for (const objectId of stored.listMissing()) list({ kind: 'missing', text: objectId });
+  const summary = Object.entries(counts).map(([kind, count]) => `${count} ${kind}`);
+  console.log(summary.join('  '));
+  return isWhole ? 0 : 1;
+}
+
+/** Compares the plans of tables. */
+export async function* compareDecisions(decisions: AsyncIterable<Decision>): AsyncGenerator<Comparison> {
+  for await (const { kind, objectId, plan, former, notes } of decisions) {
+    const { planName } = former ?? plan ?? {};
+    yield {
+      kind,
+      text: planName === undefined ? objectId : `${objectId}  ${planName}`,
+      changes: kind === 'changed' && former && plan ? describeChanges(former, plan) : [],
+      notes: notes.map(describeNote),
+    };
+  }
+}
+
+/** Compares lines, which replace whole plans whoever has changed them. */
+export async function* compareLines(
+  lines: AsyncIterable<Line>,
+  stored: ExportedPlans,
+): AsyncGenerator<Comparison> {
+  for await (const { number, bytes } of lines) {
+    const read = readLine(bytes, maxLineBytes);
+    if ('refused' in read) {
+      yield { kind: 'invalid', text: `line ${number}: ${explain(read.refused.body)}` };
+      continue;
+    }
+    const { plan: objectId, base, body } = read.document;
+    if (body === '') {
+      yield { kind: stored.compareDeletion(objectId, Number(base)), text: objectId };
+      continue;
+    }
+    // `readLine` has checked it.
+    const plan = JSON.parse(body) as Plan;
+    const found = stored.find(objectId, plan);
+    if (found === undefined) yield { kind: 'new', text: objectId };
+    else if (found.isSame) yield { kind: 'unchanged', text: objectId };
+    else {
+      const former = await readNewest(stored.read, objectId, found.revision);
+      yield { kind: 'changed', text: objectId, changes: describeChanges(former.plan, plan) };
+    }
+  }
+}

@@ -1,0 +1,120 @@
+import type { Plan } from '../../src/plan/make.ts';
+import { parsePlan } from './read-plans.ts';
+import type { Answer } from './sender.ts';
+
+/** A line that was refused, as it is in the file of failed lines. */
+export interface FailedLine extends Answer {
+  readonly line: number;
+  readonly text?: string;
+}
+
+/** Sends lines and returns their answers, in the same order. */
+export type Send = (texts: readonly string[]) => Promise<readonly Answer[]>;
+
+type Wish = ReturnType<typeof toWish>;
+
+/** The API names no more objects that are in use. */
+const maxNamed = 100;
+
+/**
+ * Writes the lines whose objects belonged to other plans when they were sent. In the end the store must be as the file
+ * says, but an objectId can only be in one plan at a time.
+ *
+ * An object that a later line has removed from its plan is free now, so such lines are sent again as long as that helps.
+ * Plans that exchange objects would wait for each other for ever. They are written twice: first with new ids for what
+ * they need, which frees what they give, and then as in the file.
+ *
+ * @returns the answers to all of these lines, by line number
+ */
+export async function resolveExchanges(
+  failed: readonly FailedLine[],
+  send: Send,
+): Promise<ReadonlyMap<number, Answer>> {
+  const answers = new Map<number, Answer>();
+  let waiting = failed.filter(needsObjects);
+  for (let before = Number.POSITIVE_INFINITY; waiting.length > 0 && waiting.length < before; ) {
+    before = waiting.length;
+    const found = await send(waiting.map(({ text = '' }) => text));
+    waiting = waiting.flatMap((line, index) => {
+      const answer = found[index];
+      if (answer !== undefined) answers.set(line.line, answer);
+      const next = { ...line, ...answer };
+      return needsObjects(next) ? [next] : [];
+    });
+  }
+  const wishes = findExchanges(waiting.map(toWish));
+  if (wishes.length === 0) return answers;
+  const freed = await send(
+    wishes.map(({ plan, revision, needs }) => toText(withNewIds(plan, needs), revision)),
+  );
+  const written = await send(
+    wishes.map(({ plan, revision }, index) => toText(plan, readRevision(freed[index]) ?? revision)),
+  );
+  for (const [index, { failed }] of wishes.entries()) {
+    const answer = written[index];
+    if (answer !== undefined) answers.set(failed.line, answer);
+  }
+  return answers;
+}
+
+function needsObjects({ outcome, problem, text }: FailedLine): boolean {
+  return outcome === undefined && text !== undefined && problem?.type === 'urn:planbase:problem:object-owned';
+}
+
+/** Returns what a refused line needs of other plans. */
+function toWish(failed: FailedLine) {
+  const { plan, revision } = parsePlan(failed.text ?? '');
+  const errors = failed.problem?.errors ?? [];
+  const needs = errors.map(({ pointer, owner }) => [readId(plan, pointer), owner] as const);
+  // `needs`: objects → the plans that have them; undefined if the caller may not know.
+  return { failed, plan, revision, ids: listIds(plan), needs: new Map(needs) };
+}
+
+/** Returns the plans that get all they need from each other. */
+function findExchanges(wishes: readonly Wish[]): readonly Wish[] {
+  const byPlan = new Map(wishes.map((wish) => [wish.plan.objectId, wish]));
+  const takers = new Map<string, number>();
+  for (const id of wishes.flatMap(({ needs }) => [...needs.keys()]))
+    takers.set(id, (takers.get(id) ?? 0) + 1);
+  const isGiven = (id: string, owner: string | undefined): boolean => {
+    const giver = owner === undefined ? undefined : byPlan.get(owner);
+    return giver !== undefined && !giver.ids.has(id) && takers.get(id) === 1;
+  };
+  const possible = wishes.filter(({ plan, needs }) => {
+    const isWhole = needs.size > 0 && needs.size < maxNamed && !needs.has(plan.objectId);
+    return isWhole && [...needs].every(([id, owner]) => isGiven(id, owner));
+  });
+  return possible.length === wishes.length ? possible : findExchanges(possible);
+}
+
+function listIds(plan: Plan): ReadonlySet<string> {
+  const ids = new Set<string>();
+  JSON.stringify(plan, (name, value) => {
+    if (name === 'objectId') ids.add(value);
+    return value;
+  });
+  return ids;
+}
+
+function withNewIds(plan: Plan, needs: Wish['needs']): Plan {
+  return JSON.parse(JSON.stringify(plan), (name, value) =>
+    name === 'objectId' && needs.has(value) ? crypto.randomUUID() : value,
+  );
+}
+
+function toText(plan: Plan, revision: number | undefined): string {
+  return JSON.stringify(revision === undefined ? plan : { revision, plan });
+}
+
+/** Returns the revision that an answer has; undefined if the line failed. */
+function readRevision(answer: Answer | undefined): number | undefined {
+  return answer?.etag === undefined ? undefined : Number(answer.etag.replaceAll('"', ''));
+}
+
+/** Returns the objectId at a JSON pointer. No name on the way to one is escaped. */
+function readId(plan: Plan, pointer: string): string {
+  const steps = pointer.split('/').slice(1);
+  return String(
+    steps.reduce<unknown>((value, step) => (value as Record<string, unknown> | undefined)?.[step], plan),
+  );
+}

@@ -1,0 +1,87 @@
+import { appendFileSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs';
+import type { Line } from '../../src/json/lines.ts';
+import type { FailedLine } from './exchange.ts';
+import { parsePlan } from './read-plans.ts';
+import type { Answer } from './sender.ts';
+
+const maxReasons = 3;
+const maxReadBytes = 64 * 1_048_576;
+
+/** Writes failed lines to a file, each with its problem. Creates the file only if a line fails. */
+export class Failures {
+  readonly path: string;
+  /** Why the first lines failed. */
+  reasons: string[] = [];
+  bytes: number;
+  readonly #isTable: boolean;
+
+  /**
+   * @param bytes size of the part to keep when an import resumes; the rest will be written again
+   * @param isTable whether the lines are plans of a table, whose reader has never seen a line of JSON
+   */
+  constructor(path: string, bytes: number, isTable = false) {
+    this.path = path;
+    this.#isTable = isTable;
+    // The user may have moved the file away meanwhile.
+    this.bytes = Math.min(bytes, statSync(path, { throwIfNoEntry: false })?.size ?? 0);
+    if (this.bytes === 0) rmSync(path, { force: true });
+    else truncateSync(path, this.bytes);
+  }
+
+  /** @param number line number in the whole file */
+  add(number: number, { bytes }: Line, answer: Answer): void {
+    this.#write(number, bytes === undefined ? undefined : new TextDecoder().decode(bytes), answer);
+  }
+
+  #write(number: number, text: string | undefined, { status, problem }: Answer): void {
+    if (this.reasons.length < maxReasons)
+      this.reasons.push(
+        this.#isTable && text !== undefined
+          ? explainPlan(text, problem)
+          : `Line ${number}: ${explain(problem)}`,
+      );
+    const entry = Buffer.from(`${JSON.stringify({ line: number, status, problem, text })}\n`);
+    appendFileSync(this.path, entry);
+    this.bytes += entry.length;
+  }
+
+  /** Reads all failed lines, unless they are too many to be held in memory. */
+  read(): readonly FailedLine[] {
+    if (this.bytes === 0 || this.bytes > maxReadBytes) return [];
+    // Only `add` writes this file.
+    return readFileSync(this.path, 'utf8')
+      .split('\n')
+      .flatMap((line) => (line === '' ? [] : [JSON.parse(line) as FailedLine]));
+  }
+
+  /** Replaces all failed lines. */
+  replace(lines: readonly FailedLine[]): void {
+    this.bytes = 0;
+    this.reasons = [];
+    rmSync(this.path, { force: true });
+    for (const { line, text, ...answer } of lines) this.#write(line, text, answer);
+  }
+}
+
+/** Says why a plan of a table was refused. */
+function explainPlan(line: string, problem: Answer['problem'] = {}): string {
+  const { plan } = parsePlan(line);
+  const [{ pointer, detail } = {}] = problem.errors ?? [];
+  const [, index] = /^\/benefits\/(\d+)/.exec(pointer ?? '') ?? [];
+  const place = index === undefined ? '' : `${plan.benefits?.[Number(index)]?.name}, `;
+  const reason = pointer === undefined ? explain(problem) : `${place}${pointer.split('/').at(-1)} ${detail}.`;
+  return `${plan.planName ?? 'Plan'} (${plan.objectId}): ${reason}`;
+}
+
+/** Says in one line why a plan was refused. */
+export function explain({
+  type,
+  title = 'no reason was given',
+  detail = title,
+  errors = [],
+}: Answer['problem'] = {}): string {
+  if (type === 'urn:planbase:problem:already-exists')
+    return 'The plan is already stored, with other values. To replace it, add --replace.';
+  const [first] = errors;
+  return first === undefined ? detail : `${detail} ${first.pointer} ${first.detail}.`;
+}

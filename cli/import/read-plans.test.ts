@@ -1,0 +1,90 @@
+import { describe, expect, test } from 'bun:test';
+import { gzipSync } from 'node:zlib';
+import type { Chunks } from '../../src/plan-files/sheets/decode.ts';
+import { planNumber } from '../../test/support/plans.ts';
+import { PlanFile } from './read-plans.ts';
+
+const plans = ['a', 'b', 'c'].map((suffix) => {
+  const plan = planNumber(suffix);
+  return { ...plan, planType: 'Atención, "primaria" \\ [{\u{1F600}' };
+});
+const lines = plans.map((plan) => JSON.stringify(plan));
+const ndjson = lines.join('\n');
+const utf8 = (text: string) => new TextEncoder().encode(text);
+
+async function* inChunks(bytes: Uint8Array, size: number): Chunks {
+  for (let from = 0; from < bytes.length; from += size) yield bytes.slice(from, from + size);
+}
+
+function utf16(text: string, isBigEndian: boolean): Uint8Array {
+  const bytes = Buffer.from(text, 'utf16le');
+  return isBigEndian ? bytes.swap16() : bytes;
+}
+
+async function read(bytes: Uint8Array, size = 65_536) {
+  return Array.fromAsync(new PlanFile(inChunks(bytes, size), 0, 10_000).lines());
+}
+
+const parse = (found: Awaited<ReturnType<typeof read>>) =>
+  found.map(({ bytes }) => JSON.parse(new TextDecoder().decode(bytes)));
+
+const files: readonly (readonly [form: string, bytes: Uint8Array])[] = [
+  ['lines', utf8(ndjson)],
+  ['lines that end with CRLF, between blank ones', utf8(`\r\n${lines.join('\r\n\r\n')}\r\n`)],
+  ['lines that end with commas', utf8(lines.map((line) => `${line},\n`).join(''))],
+  ['lines that end with CR', utf8(lines.join('\r'))],
+  ['a list', utf8(JSON.stringify(plans))],
+  ['a list with a plan on each line', utf8(`[\n${lines.join(',\n')},\n]\n`)],
+  ['a list with indentation', utf8(JSON.stringify(plans, null, 2).replaceAll('\n', '\r\n'))],
+  ['objects with indentation', utf8(plans.map((plan) => JSON.stringify(plan, null, '\t')).join('\n'))],
+  ['UTF-8 with a byte order mark', utf8(`\uFEFF${ndjson}`)],
+  ['a list after a byte order mark', utf8(`\uFEFF${JSON.stringify(plans)}`)],
+  ['UTF-16 with a byte order mark', utf16(`\uFEFF${ndjson}`, false)],
+  ['UTF-16, big-endian, with a byte order mark', utf16(`\uFEFF${ndjson}`, true)],
+  ['UTF-16', utf16(JSON.stringify(plans), false)],
+  ['gzip', gzipSync(ndjson)],
+  ['gzip of UTF-16', gzipSync(utf16(ndjson, true))],
+  ['an export with marks', utf8(`${lines.join('\n{"token":"2.1"}\n')}\n{"token":"2.2","complete":true}\n`)],
+];
+
+describe('reads the plans of', () => {
+  test.each(files)('%s', async (_, bytes) => {
+    const found = await read(bytes);
+    expect(parse(found)).toEqual(plans);
+    expect(parse(await read(bytes, 7))).toEqual(plans);
+  });
+
+  test.each(files)('%s, and continues after any of them', async (_, bytes) => {
+    for (const [index, { end }] of (await read(bytes)).entries()) {
+      const rest = new PlanFile(inChunks(bytes, 100), end, 10_000);
+      expect(parse(await Array.fromAsync(rest.lines()))).toEqual(plans.slice(index + 1));
+    }
+  });
+});
+
+test('a damaged plan does not affect the others', async () => {
+  const texts = async (text: string) =>
+    (await read(utf8(text))).map(({ bytes }) => new TextDecoder().decode(bytes));
+  expect(await texts(`{"cut\n${ndjson}`)).toEqual(['{"cut', ...lines]);
+  expect(await texts(`[\n{"cut\n,${lines.join(',\n')}]`)).toEqual(['{"cut', ...lines]);
+});
+
+test('a plan that is too long is reported without its bytes', async () => {
+  const long = { ...planNumber('long'), planType: 'x'.repeat(10_000) };
+  const found = await read(utf8(JSON.stringify([plans[0], long, plans[1]], null, 2)));
+  expect(found.map(({ number, bytes }) => [number, bytes === undefined])).toEqual([
+    [1, false],
+    [2, true],
+    [3, false],
+  ]);
+});
+
+test.each([
+  ['a table', utf8('objectId,planType\nx,y\n'), 'looks like a table (CSV)'],
+  ['a page', utf8('<html>\n'), 'does not begin with a JSON object or list'],
+  ['a spreadsheet', utf8('PK\u0003\u0004 and more'), 'spreadsheet'],
+  ['half of a gzip file', gzipSync(ndjson).subarray(0, 100), 'damaged or incomplete'],
+  ['half of a character in UTF-16', utf16(ndjson, false).subarray(0, 101), 'not valid'],
+])('says what is wrong with %s', async (_, bytes, message) => {
+  await expect(read(bytes)).rejects.toThrow(message);
+});

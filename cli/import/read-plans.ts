@@ -1,0 +1,146 @@
+import { CliError } from '../../local/cli-error.ts';
+import { type Line, readLines } from '../../src/json/lines.ts';
+import { type Chunks, peek, toStream, toUtf8 } from '../../src/plan-files/sheets/decode.ts';
+import type { PlanAtRevision } from '../../src/plan-files/table/plan-table.ts';
+import { splitJson } from './split-json.ts';
+
+/** How much of a file may show how its plans are written. */
+const maxBeginning = 1_048_576;
+const comma = 0x2c;
+const lineFeed = Uint8Array.of(0x0a);
+
+/** The plans of a file, as lines that the API accepts. */
+export class PlanFile {
+  readonly #source: Chunks;
+  readonly #offset: number;
+  readonly #maxBytes: number;
+  /** How much of the file has been read. */
+  readBytes = 0;
+  #lastMark: { readonly complete?: boolean } | undefined;
+
+  /**
+   * @param offset the `end` of the line after which to continue, in a file with the same contents
+   * @param maxBytes of a line; the bytes of longer ones are dropped
+   */
+  constructor(source: Chunks, offset: number, maxBytes: number) {
+    this.#source = source;
+    this.#offset = offset;
+    this.#maxBytes = maxBytes;
+  }
+
+  /** Whether the file is an export with marks and its end. Known when all lines were read. */
+  get isComplete(): boolean {
+    return this.#lastMark?.complete === true;
+  }
+
+  /** Whether the file is an export with marks that lacks its end. Known when all lines were read. */
+  get isCut(): boolean {
+    return this.#lastMark !== undefined && !this.isComplete;
+  }
+
+  /**
+   * Yields each plan: one line of NDJSON, or one object of a list or of text with line breaks in it, whose `number` then
+   * counts the plans.
+   *
+   * @throws {CliError} if the file does not begin like JSON
+   */
+  async *lines(): AsyncGenerator<Line, void, undefined> {
+    const { beginning, whole } = await peek(
+      toUtf8(this.#count()),
+      (bytes) => bytes.length >= maxBeginning || recognise(bytes) !== undefined,
+    );
+    const form = recognise(beginning) ?? recognise(Buffer.concat([beginning, lineFeed])) ?? 'objects';
+    const rest = skip(whole, this.#offset);
+    const lines =
+      form === 'lines'
+        ? readLines(toStream(rest).getReader(), this.#maxBytes)
+        : splitJson(rest, this.#maxBytes);
+    for await (const line of lines) {
+      const bytes = line.bytes?.at(-1) === comma ? line.bytes.subarray(0, -1) : line.bytes;
+      if (!this.#isMark(bytes)) yield { ...line, bytes };
+    }
+  }
+
+  async *#count(): Chunks {
+    for await (const chunk of this.#source) {
+      this.readBytes += chunk.length;
+      yield chunk;
+    }
+  }
+
+  /** Exports write a mark exactly so. */
+  #isMark(bytes: Uint8Array | undefined): boolean {
+    if (bytes === undefined || !startsWith(bytes, markStart)) return false;
+    this.#lastMark = JSON.parse(new TextDecoder().decode(bytes));
+    return true;
+  }
+}
+
+/** Parses a line of a file: a plan, or one with its revision. */
+export function parsePlan(line: string): PlanAtRevision {
+  const value = JSON.parse(line) as PlanAtRevision | PlanAtRevision['plan'];
+  return 'plan' in value ? value : { plan: value };
+}
+
+/** Opens a file, or without a path standard input. */
+export const openSource = (path: string | undefined): Chunks =>
+  path === undefined ? Bun.stdin.stream() : Bun.file(path).stream();
+
+/** Says so if the file is an incomplete export. */
+export function warnIfCut({ isCut }: PlanFile): boolean {
+  if (isCut) console.error('The file is an incomplete export: its last line does not say "complete".');
+  return isCut;
+}
+
+const markStart = new TextEncoder().encode('{"token":"');
+
+function startsWith(bytes: Uint8Array, start: Uint8Array): boolean {
+  return start.every((byte, index) => bytes[index] === byte);
+}
+
+/**
+ * Returns whether each plan is on a line of its own, or an object anywhere in the text. Undefined if the beginning is too
+ * short to tell.
+ *
+ * @throws {CliError} if it is not JSON
+ */
+function recognise(beginning: Uint8Array): 'lines' | 'objects' | undefined {
+  // Also removes a byte order mark.
+  const text = new TextDecoder().decode(beginning).trimStart();
+  if (text.startsWith('[')) return 'objects';
+  const end = text.indexOf('\n');
+  if (end === -1) return undefined;
+  const first = text.slice(0, end).trimEnd();
+  if (!text.startsWith('{')) throw notJson(first);
+  if (isJson(first.replace(/,$/, ''))) return 'lines';
+  const next = text.slice(end).trimStart();
+  if (next === '') return undefined;
+  // In NDJSON whose first line is damaged, the next one begins a plan, too.
+  return next.startsWith('{') ? 'lines' : 'objects';
+}
+
+function notJson(first: string): CliError {
+  const isTable = /[,;\t]/.test(first) && !first.startsWith('<');
+  return new CliError(
+    isTable
+      ? 'The text looks like a table (CSV). Import it by the name of its file, not from standard input.'
+      : 'The file does not begin with a JSON object or list. Convert it to JSON, with plans as in the example of POST /v1/plans.',
+  );
+}
+
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+async function* skip(source: Chunks, count: number): Chunks {
+  let left = count;
+  for await (const chunk of source) {
+    if (left < chunk.length) yield chunk.subarray(left);
+    left = Math.max(left - chunk.length, 0);
+  }
+}

@@ -1,0 +1,62 @@
+import { CliError } from '../../local/cli-error.ts';
+import { untilAborted } from '../../local/interrupt.ts';
+import type { Sender, SessionEnd, Target } from './sender.ts';
+
+/** Maximum number of attempts without progress, which take about half a minute. */
+const maxAttempts = 10;
+const maxRetryDelayMs = 5_000;
+
+/** The API sends at least a blank line every `IMPORT_HEARTBEAT_MS`, 15 s by default. */
+const usualSilenceMs = 20_000;
+const buffered =
+  'Nothing has come back yet. A proxy in front of the API may collect the whole import before it forwards it: ' +
+  'switch that off (in nginx: proxy_request_buffering off; proxy_buffering off).';
+
+/** The API that gets the lines, and its tokens. */
+export interface Connection {
+  readonly target: Omit<Target, 'token'>;
+  readonly newToken: () => Promise<string>;
+  /** Whether an expired token can be replaced. */
+  readonly renewable: boolean;
+  readonly signal: AbortSignal;
+  /** Prints a message. */
+  readonly say: (text: string) => void;
+}
+
+/**
+ * Sends all lines and reconnects as needed. Returns false when interrupted; throws if there is no progress.
+ *
+ * @param silenceMs time without any response after which a proxy is suspected
+ */
+export async function sendAll(
+  sender: Sender,
+  connection: Connection,
+  silenceMs = usualSilenceMs,
+): Promise<boolean> {
+  const { target, newToken, renewable, signal, say } = connection;
+  let attempts = 0;
+  for (;;) {
+    const { answered } = sender;
+    const token = await newToken();
+    const silence = setTimeout(() => {
+      if (!sender.hasResponse) say(buffered);
+    }, silenceMs);
+    const end = await sender.session({ ...target, token }, signal).finally(() => clearTimeout(silence));
+    if (end.kind === 'complete') return true;
+    if (signal.aborted) return false;
+    attempts = sender.answered > answered ? 1 : attempts + 1;
+    if (attempts >= maxAttempts || isFinal(end, renewable && attempts === 1)) {
+      throw new CliError(`The import cannot continue: ${end.detail} Run the command again to resume.`);
+    }
+    if (attempts === 1) say(`Connection lost (${end.detail}); reconnecting.`);
+    const delayMs = Math.min(250 * 2 ** (attempts - 1), maxRetryDelayMs);
+    await Promise.race([Bun.sleep(delayMs), untilAborted(signal)]);
+    if (signal.aborted) return false;
+  }
+}
+
+/** Whether a retry is pointless. */
+function isFinal(end: SessionEnd, renewable: boolean): boolean {
+  if (end.kind !== 'ended' || end.status === 503 || end.status === 429) return false;
+  return end.status !== 401 || !renewable;
+}

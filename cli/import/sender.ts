@@ -1,0 +1,211 @@
+import type { Line } from '../../src/json/lines.ts';
+import { toReason } from '../../src/lib/error-reason.ts';
+import type { components } from '../../src/routes/generated/types.ts';
+
+/** The answer to one line: from the API, or from the sender if the line is too long to be sent. */
+export interface Answer {
+  readonly status: number;
+  readonly etag?: string;
+  readonly outcome?: 'created' | 'replaced' | 'deleted' | 'unchanged';
+  /** A proxy may leave out members. */
+  readonly problem?: Partial<components['schemas']['Problem']>;
+}
+
+export interface Target {
+  readonly url: string;
+  readonly token: string;
+  readonly existing: 'keep' | 'replace';
+  /** Whether the API refuses what is probably a mistake, such as a plan that ends before it begins. */
+  readonly isStrict?: boolean;
+}
+
+/** How a session ended: all lines were answered, the API ended it, or the connection broke. */
+export type SessionEnd =
+  | { readonly kind: 'complete' }
+  | { readonly kind: 'ended'; readonly status: number; readonly detail: string }
+  | { readonly kind: 'broken'; readonly detail: string };
+
+/** Far longer than the API accepts. Longer lines are neither kept in memory nor sent. */
+export const maxLineBytes = 8 * 1_048_576;
+/** Maximum number of lines that are read but not answered; more than the API processes at the same time. */
+const maxPending = 1_000;
+const maxPendingBytes = 4 * 1_048_576;
+
+/**
+ * Sends lines in sessions of one request each, and reports every answer in order. It keeps the unanswered lines, so
+ * that the next session can send them again if one breaks.
+ */
+export class Sender {
+  readonly #lines: AsyncIterator<Line>;
+  readonly #onAnswer: (line: Line, answer: Answer) => void;
+  readonly #pending: Line[] = [];
+  /** Number of lines that were answered. */
+  answered = 0;
+  /** The `Change-Token` that covers all writes, once the API has returned it. */
+  token: string | undefined;
+  /** Whether any part of a response has arrived in the current session. */
+  hasResponse = false;
+  #sourceEnded = false;
+  #reading: Promise<void> | undefined;
+  #changed = Promise.withResolvers<void>();
+  /** Why the source cannot be read or an answer not be recorded. */
+  #failure: { readonly error: unknown } | undefined;
+
+  /** @param lines by ascending number */
+  constructor(lines: AsyncIterator<Line>, onAnswer: (line: Line, answer: Answer) => void) {
+    this.#lines = lines;
+    this.#onAnswer = onAnswer;
+  }
+
+  /** Throws if the source cannot be read, or an answer not be recorded. */
+  async session({ url, token, existing, isStrict }: Target, signal: AbortSignal): Promise<SessionEnd> {
+    this.hasResponse = false;
+    const ended = new AbortController();
+    try {
+      const response = await fetch(`${url}/v1/imports?existing=${existing}&hasToken=true`, {
+        method: 'POST',
+        headers: {
+          authorization: `Bearer ${token}`,
+          'content-type': 'application/x-ndjson',
+          ...(isStrict && { prefer: 'handling=strict' }),
+        },
+        body: this.#body(ended),
+        signal: AbortSignal.any([signal, ended.signal]),
+      });
+      if (response.status !== 200) {
+        return { kind: 'ended', status: response.status, detail: await readReason(response) };
+      }
+      return await this.#readAnswers(response);
+    } catch (error) {
+      if (this.#failure !== undefined) throw this.#failure.error;
+      return { kind: 'broken', detail: toReason(error) };
+    } finally {
+      ended.abort();
+      this.#report();
+    }
+  }
+
+  /** Keeps the newest token: a later session may find all plans unchanged. */
+  keepToken(token: string | undefined): void {
+    if (Number(token ?? 0) > Number(this.token ?? 0)) this.token = token;
+  }
+
+  async #readAnswers(response: Response): Promise<SessionEnd> {
+    const decoder = new TextDecoder();
+    let end: SessionEnd | undefined;
+    let rest = '';
+    for await (const chunk of response.body ?? []) {
+      this.hasResponse = true;
+      const texts = (rest + decoder.decode(chunk, { stream: true })).split('\n');
+      rest = texts.pop() ?? '';
+      for (const text of texts) {
+        // Skip heartbeats.
+        if (text === '') continue;
+        // `ImportLine` in the contract, and at the end `ImportToken`.
+        const answer = JSON.parse(text) as Answer | { readonly token: string };
+        if ('token' in answer) {
+          this.keepToken(answer.token);
+          continue;
+        }
+        if (answer.status === 401 || answer.status === 408 || answer.status === 503) {
+          // Only the token may follow.
+          end ??= { kind: 'ended', status: answer.status, detail: answer.problem?.detail ?? '' };
+          continue;
+        }
+        this.#completeUnsent();
+        this.#complete(answer);
+      }
+    }
+    if (end !== undefined) return end;
+    this.#completeUnsent();
+    if (this.#sourceEnded && this.#pending.length === 0) return { kind: 'complete' };
+    return { kind: 'broken', detail: 'the response ended before all lines were answered' };
+  }
+
+  /** Completes the leading lines that are too long to be sent. */
+  #completeUnsent(): void {
+    while (this.#pending[0] !== undefined && this.#pending[0].bytes === undefined) {
+      const detail = `The line is longer than ${maxLineBytes} bytes, and was not sent.`;
+      this.#complete({ status: 413, problem: { title: 'Request body too large', detail } });
+    }
+  }
+
+  #complete(answer: Answer): void {
+    const line = this.#pending.shift();
+    if (line === undefined) throw new Error('more lines were answered than sent');
+    this.answered += 1;
+    try {
+      this.#onAnswer(line, answer);
+    } catch (error) {
+      this.#failure = { error };
+      throw error;
+    }
+    this.#report();
+  }
+
+  /** Streams the pending lines, then new ones from the source. Waits while too many are pending. */
+  #body(ended: AbortController): ReadableStream<Uint8Array<ArrayBuffer>> {
+    let sentUpTo = 0;
+    return new ReadableStream(
+      {
+        pull: async (controller) => {
+          try {
+            while (!ended.signal.aborted) {
+              const next = this.#pending.find(({ number }) => number > sentUpTo);
+              if (next !== undefined) {
+                sentUpTo = next.number;
+                const { bytes } = next;
+                if (bytes !== undefined) return ifOpen(() => controller.enqueue(endLine(bytes)));
+                this.#completeUnsent();
+              } else if (this.#sourceEnded) return ifOpen(() => controller.close());
+              else if (this.#hasRoom()) await this.#read();
+              else await this.#changed.promise;
+            }
+          } catch (error) {
+            this.#failure = { error };
+            ended.abort();
+          }
+        },
+      },
+      { highWaterMark: 0 },
+    );
+  }
+
+  #hasRoom(): boolean {
+    const bytes = this.#pending.reduce((sum, line) => sum + (line.bytes?.length ?? 0), 0);
+    return this.#pending.length < maxPending && bytes < maxPendingBytes;
+  }
+
+  /** Reads one line. If an earlier session is still reading, waits for its line. */
+  #read(): Promise<void> {
+    this.#reading ??= this.#lines.next().then(({ done, value }) => {
+      this.#reading = undefined;
+      if (done) this.#sourceEnded = true;
+      else this.#pending.push(value);
+    });
+    return this.#reading;
+  }
+
+  #report(): void {
+    this.#changed.resolve();
+    this.#changed = Promise.withResolvers();
+  }
+}
+
+export const endLine = (bytes: Uint8Array) => Buffer.concat([bytes, Buffer.from('\n')]);
+
+/** Takes a step of a request body, unless a lost connection has closed it: `fetch` reports that. */
+function ifOpen(step: () => void): void {
+  try {
+    step();
+  } catch (error) {
+    if (!(error instanceof TypeError)) throw error;
+  }
+}
+
+/** Returns why a request was refused. */
+export async function readReason(response: Response): Promise<string> {
+  // RFC 9457. A proxy may respond with something else.
+  const problem = (await response.json().catch(() => ({}))) as NonNullable<Answer['problem']>;
+  return problem.detail ?? problem.title ?? 'no reason was given';
+}

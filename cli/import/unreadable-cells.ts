@@ -1,0 +1,39 @@
+import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
+import type { UnreadableCell } from '../../src/plan-files/sheets/row.ts';
+import { describe } from '../../src/plan-files/sheets/unreadable.ts';
+
+const maxShown = 10;
+
+/** Lists the cells that could not be used: all in a file, which is created for the first one, and some on the screen. */
+export class UnreadableCells {
+  readonly path: string;
+  count = 0;
+  /** What the last import has listed: its rows may have moved since. */
+  readonly #known: ReadonlySet<string>;
+  readonly #new: UnreadableCell[] = [];
+  readonly #old: UnreadableCell[] = [];
+
+  constructor(path: string) {
+    this.path = path;
+    // Only `add` writes this file.
+    const lines = existsSync(path) ? readFileSync(path, 'utf8').split('\n').filter(Boolean) : [];
+    this.#known = new Set(lines.map((line) => toKey(JSON.parse(line) as UnreadableCell)));
+    rmSync(path, { force: true });
+  }
+
+  add(cell: UnreadableCell): void {
+    this.count++;
+    const shown = this.#known.has(toKey(cell)) ? this.#old : this.#new;
+    if (shown.length < maxShown) shown.push(cell);
+    appendFileSync(this.path, `${JSON.stringify(cell)}\n`);
+  }
+
+  /** Describes some cells, those first that the last import has not listed. */
+  describe(): readonly string[] {
+    if (this.count === 0) return [];
+    const shown = [...this.#new, ...this.#old].slice(0, maxShown).map(describe);
+    return [...shown, `${this.count} cells could not be used. See ${this.path}.`];
+  }
+}
+
+const toKey = ({ column, value, plan }: UnreadableCell): string => JSON.stringify([column, value, plan]);

@@ -1,0 +1,133 @@
+import { parseArgs } from 'node:util';
+import type { Config } from '../config.ts';
+import { openSearch } from '../es/client.ts';
+import { toReason } from '../lib/error-reason.ts';
+import { createLogger } from '../lib/log.ts';
+import { checkElasticsearch } from '../maintenance/doctor/check-elasticsearch.ts';
+import { checkIssuer, checkToken } from '../maintenance/doctor/check-issuer.ts';
+import { checkQueues, checkRabbitmq } from '../maintenance/doctor/check-rabbitmq.ts';
+import { checkRedis } from '../maintenance/doctor/check-redis.ts';
+import type { Finding, Note } from '../maintenance/doctor/finding.ts';
+import { checkKernel } from '../maintenance/doctor/kernel.ts';
+import { Names } from '../names.ts';
+import { openAuthentication } from '../roles/authentication.ts';
+import { closeStore, openStore, untilReady } from '../store/connection.ts';
+import { exitCodes, type OneShot } from './one-shot.ts';
+
+const connectMs = 5_000;
+const searchTimeoutMs = 10_000;
+
+const usage = `bun src/main.ts doctor [--rabbitmq-management URL] [--token TOKEN] [--json]
+
+Checks the settings of Planbase, of its engines and of the token issuer as production needs them, and changes nothing.
+Each finding says what is wrong, what it risks, and how to fix it. Kernel settings are checked for engines on this
+machine. See docs/production.md.
+
+Options:
+  --rabbitmq-management URL  Also check nodes and queues, with the management API: http://USER:PASSWORD@HOST:15672
+  --token TOKEN              Also check what the API would accept of this access token.
+  --json                     Print one JSON object per finding. One with "note" instead of "fix" needs no action.
+  --help                     Show this help.
+
+Exit codes: 0 nothing to do, 1 something needs action, 2 invalid options or settings.
+
+Examples:
+  bun src/main.ts doctor
+  bun src/main.ts doctor --json`;
+
+const logger = createLogger('doctor', 'silent');
+
+/** The command `doctor`. */
+export const doctor: OneShot = {
+  usage,
+  needsAllSettings: true,
+  async run(config: Config, args) {
+    const { values } = parseArgs({
+      args: [...args],
+      options: {
+        json: { type: 'boolean', default: false },
+        'rabbitmq-management': { type: 'string' },
+        token: { type: 'string' },
+      },
+    });
+    const { json, token, 'rabbitmq-management': management } = values;
+    const { authIssuer, authIssuers, redisUrl, rabbitmqUrl, elasticsearchUrls } = config;
+    const issuers = [...new Set([authIssuer, ...authIssuers.map(({ issuer }) => issuer)])];
+    // The issuer of `./dev up` has no TLS.
+    const isProduction = authIssuer.startsWith('https:');
+    const found = await Promise.all([
+      orUnreachable('redis', 'REDIS_URL', withRedis(config)),
+      orUnreachable('rabbitmq', 'RABBITMQ_URL', checkRabbitmq(rabbitmqUrl)),
+      ...(management === undefined
+        ? []
+        : [orUnreachable('rabbitmq', '--rabbitmq-management', checkQueues(management, config))]),
+      orUnreachable('elasticsearch', 'ELASTICSEARCH_URLS', withElasticsearch(config)),
+      checkKernel({
+        redis: [redisUrl],
+        elasticsearch: elasticsearchUrls,
+        planbase: ['http://localhost'],
+      }).map((finding) => (isProduction ? finding : toNote(finding))),
+      ...issuers.map(checkIssuer),
+      ...(token === undefined
+        ? []
+        : [
+            orUnreachable(
+              'issuer',
+              'AUTH_ISSUER',
+              checkToken(openAuthentication(config, logger, async () => token).authenticate, token),
+            ),
+          ]),
+    ]);
+    const findings = found.flat();
+    for (const finding of findings) console.log(json ? JSON.stringify(finding) : toText(finding));
+    const count = findings.filter((finding) => 'fix' in finding).length;
+    if (!json) console.log(count === 0 ? 'Nothing needs action.' : `Findings: ${count}.`);
+    return count === 0 ? exitCodes.success : exitCodes.failure;
+  },
+};
+
+const toNote = ({ part, problem, fix }: Finding): Note => ({
+  part,
+  note: `${problem} In production: ${fix}`,
+});
+
+const toText = (found: Finding | Note) =>
+  `${found.part}: ${'fix' in found ? `${found.problem}\n    ${found.fix}` : found.note}\n`;
+
+/** An engine that fails is a finding, so that the others are checked, too. */
+async function orUnreachable(
+  part: Finding['part'],
+  setting: string,
+  checking: Promise<(Finding | Note)[]>,
+): Promise<(Finding | Note)[]> {
+  try {
+    return await checking;
+  } catch (error) {
+    const problem = `It could not be checked: ${toReason(error)}.`;
+    return [{ part, problem, fix: `Start it, or correct ${setting} and the permissions of its user.` }];
+  }
+}
+
+async function withRedis(config: Config): Promise<Finding[]> {
+  const store = openStore(config, logger, new Names(config.namePrefix));
+  try {
+    await untilReady(store.redis, connectMs);
+    const url = new URL(config.redisUrl);
+    const { stream } = store.redis;
+    // The address of the primary, which only the Sentinels know.
+    if (config.redisSentinels !== undefined && 'remotePort' in stream)
+      url.host = `${stream.remoteAddress}:${stream.remotePort}`;
+    return await checkRedis(store, url.href);
+  } finally {
+    closeStore(store);
+  }
+}
+
+async function withElasticsearch({ elasticsearchUrls, namePrefix }: Config): Promise<(Finding | Note)[]> {
+  const search = openSearch(elasticsearchUrls, searchTimeoutMs, new Names(namePrefix));
+  try {
+    return await checkElasticsearch(search, elasticsearchUrls[0] ?? '');
+  } finally {
+    await search.close();
+  }
+}

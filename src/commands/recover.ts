@@ -1,0 +1,94 @@
+import { parseArgs } from 'node:util';
+import type { Engines } from '../engines.ts';
+import { findLost, type Lost, writeBack } from '../maintenance/backup/recover.ts';
+import { withEngines } from '../roles/engines.ts';
+import { orFault } from './backup.ts';
+import { exitCodes, type OneShot } from './one-shot.ts';
+
+const usage = `bun src/main.ts recover [--write]
+
+Finds plans whose newest revision is in the history, but not in the store: writes after the backup from which the store
+was restored, or all plans if Redis has lost its data. With --write, writes them again. Run it while the processes of
+Planbase are running. See docs/backup.md.
+
+Options:
+  --write  Write the lost revisions. Without it, the command only lists them.
+  --help   Show this help.
+
+Exit codes: 0 nothing is lost, or all of it was written; 1 there are lost plans; 2 invalid options; 3 an engine is
+unreachable; 130 interrupted.
+
+Examples:
+  bun src/main.ts recover
+  bun src/main.ts recover --write`;
+
+/** The command `recover`: finds writes that Redis has lost, and repeats them. */
+export const recover: OneShot = {
+  usage,
+  run(config, args, signal) {
+    const options = { write: { type: 'boolean', default: false } } as const;
+    const { write } = parseArgs({ args: [...args], options }).values;
+    return orFault(() =>
+      withEngines(config, (engines) => {
+        engines.store.streamBytes = config.streamBytes;
+        return (write ? repeat : list)(engines, signal);
+      }),
+    );
+  },
+};
+
+/** Writes all lost revisions again. Returns the exit code. */
+async function repeat(engines: Engines, signal: AbortSignal): Promise<number> {
+  let pass: Pass;
+  // A plan that was written may have given up objects that a rejected one needs.
+  do pass = await writeAll(engines, signal);
+  while (pass.written > 0 && pass.rejected.length > 0);
+  for (const line of pass.rejected) console.log(line);
+  console.log(pass.rejected.length === 0 ? 'No plan is lost.' : `Rejected: ${pass.rejected.length}`);
+  return pass.rejected.length === 0 ? exitCodes.success : exitCodes.failure;
+}
+
+/** Prints all lost revisions. Returns the exit code. */
+async function list(engines: Engines, signal: AbortSignal): Promise<number> {
+  let count = 0;
+  for await (const page of findLost(engines, signal)) {
+    for (const lost of page) console.log(describe(lost));
+    count += page.filter(({ document }) => document.operation !== 'delete').length;
+  }
+  if (count === 0) console.log('No plan is lost.');
+  else console.log(`Lost plans: ${count}. Write them again with --write.`);
+  return count === 0 ? exitCodes.success : exitCodes.failure;
+}
+
+interface Pass {
+  readonly written: number;
+  /** A line for each plan that the store does not accept. */
+  readonly rejected: readonly string[];
+}
+
+async function writeAll({ store, search }: Engines, signal: AbortSignal): Promise<Pass> {
+  let written = 0;
+  const rejected: string[] = [];
+  for await (const page of findLost({ store, search }, signal)) {
+    const lost = page.filter(({ document }) => document.operation !== 'delete');
+    const results = await Promise.all(lost.map((each) => writeBack(store, each)));
+    for (const [index, each] of lost.entries()) {
+      const result = results[index];
+      if (result === undefined) continue;
+      if ('reason' in result) rejected.push(`${describe(each)}: rejected, ${result.reason}`);
+      else {
+        written += 1;
+        console.log(`${describe(each)}: written as ${result.revision}`);
+      }
+    }
+  }
+  return { written, rejected };
+}
+
+function describe({ document, stored }: Lost): string {
+  const { plan, revision, operation, actor, at } = document;
+  const what = `${operation} by ${actor} at ${new Date(at).toISOString()}`;
+  const has = stored === '0' ? 'the store has no such plan' : `the store has ${stored}`;
+  const note = operation === 'delete' ? '. Delete it again if it should be gone' : '';
+  return `${plan}  ${revision}  ${what}; ${has}${note}`;
+}

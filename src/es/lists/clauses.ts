@@ -1,0 +1,90 @@
+import type { Query } from '../client.ts';
+
+/** Maximum number of matching service names per plan. */
+const maxHighlights = 3;
+
+/** Matches if one of the clauses does. */
+export const anyOf = (clauses: readonly Query[]): Query => {
+  return { bool: { should: [...clauses], minimum_should_match: 1 } };
+};
+
+/** Matches values of a field within a range, and documents without the field. */
+export const inRangeOrAbsent = (field: string, range: object): Query => {
+  return anyOf([{ range: { [field]: range } }, { bool: { must_not: [{ exists: { field } }] } }]);
+};
+
+/** Matches plans whose type begins with the text, in any case. Spaces around the text are typing. */
+export function typeBeginsWith(text: string): Query {
+  const value = text.trim();
+  return value === '' ? { match_none: {} } : { prefix: { planType: { value, case_insensitive: true } } };
+}
+
+/** Matches documents of an organisation, or all if it is undefined; for a filter. */
+export const ofOrg = (org: string | undefined): Query[] => {
+  return org === undefined ? [] : [{ term: { _org: org } }];
+};
+
+/** Matches services, or plans by `planName`, whose name has all of the words. */
+export function nameIs(words: string, field = 'name'): Query {
+  return { match: { [field]: { query: words, operator: 'and' } } };
+}
+
+/** The same, but the last word may be incomplete. */
+export function nameHas(text: string, field = 'name'): Query {
+  const words = text.split(/\s+/u).filter((word) => /[\p{L}\p{N}]/u.test(word));
+  const last = words.pop();
+  if (last === undefined) return { match_none: {} };
+  // The index's own analyzer would add the singular of an incomplete word, and then match only complete ones.
+  const beginning = { query: withoutAccents(last), operator: 'and', analyzer: 'standard' } as const;
+  return {
+    bool: {
+      must: [
+        ...(words.length === 0 ? [] : [nameIs(words.join(' '), field)]),
+        anyOf([nameIs(last, field), { match_bool_prefix: { [field]: beginning } }]),
+      ],
+    },
+  };
+}
+
+export const withoutAccents = (text: string) =>
+  text
+    .normalize('NFD')
+    .replace(/[\u0300-\u036F]/gu, '')
+    .normalize('NFC');
+
+const highlight = {
+  encoder: 'html' as const,
+  fields: { name: { number_of_fragments: 0 } },
+};
+
+/** Matches parents of documents that match. An index that is about to be rebuilt may lack their type. */
+export function hasChild(
+  type: string,
+  query: Query,
+  options: Omit<NonNullable<Query['has_child']>, 'type' | 'query'> = {},
+): Query {
+  return { has_child: { type, query, ignore_unmapped: true, ...options } };
+}
+
+/** Matches plans that cover a benefit of this name, and returns the matching names. */
+export function hasBenefitNamed(words: string, org: string | undefined): Query {
+  return hasChild(
+    'benefit',
+    { bool: { filter: [...ofOrg(org), { term: { covered: true } }], must: [nameHas(words)] } },
+    { inner_hits: { size: maxHighlights, _source: false, highlight } },
+  );
+}
+
+/** Matches plans with a service of this name, and returns the matching names. */
+export function hasServiceNamed(words: string, org: string | undefined): Query {
+  const services = hasChild(
+    'linkedService',
+    { bool: { filter: ofOrg(org), must: [nameHas(words)] } },
+    { inner_hits: { size: 1, _source: false, highlight } },
+  );
+  return hasChild(
+    'linkedPlanService',
+    { bool: { filter: ofOrg(org), must: [services] } },
+    { inner_hits: { size: maxHighlights, _source: false } },
+  );
+}

@@ -1,0 +1,103 @@
+import type { Query, SortClause } from '../client.ts';
+import { hasChild, ofOrg } from './clauses.ts';
+import type { PlanFilter } from './plan-filter.ts';
+import { type Cost, costOrder } from './premium-query.ts';
+import { selectedBenefit, selectedService, selectedShares } from './service-filter.ts';
+
+type Price = 'deductible' | 'outOfPocketLimit';
+type Key = 'planType' | 'creationDate' | 'planName' | 'serviceCopay' | Price;
+
+/** An order of plans, descending with `-`. */
+export type PlanOrder = 'objectId' | Cost | Key | `-${Key}`;
+
+interface Order {
+  /** A clause that gives each plan a score to sort by; it excludes none that match the filter. */
+  readonly score?: Query;
+  readonly sort: SortClause[];
+}
+
+/** Sorts plans that match the filter. Those without the value come last, those with equal values by their ids. */
+export function toOrder(order: PlanOrder, filter: PlanFilter): Order {
+  const isDescending = order.startsWith('-');
+  const by = (field: string, options: object = {}): SortClause[] => [
+    { [field]: { order: isDescending ? 'desc' : 'asc', ...options } },
+    { objectId: 'asc' },
+  ];
+  const key = order.replace('-', '') as 'objectId' | Cost | Key;
+  switch (key) {
+    case 'premium':
+    case 'yearWithoutCare':
+    case 'yearWithDiabetes':
+    case 'yearAtMost':
+      return { ...(filter.county && { score: costOrder(filter.county, key) }), sort: by('_score') };
+    case 'objectId':
+      return { sort: [{ objectId: 'asc' }] };
+    case 'creationDate':
+      return { sort: by(key) };
+    case 'planType':
+    case 'planName':
+      // An index that is about to be rebuilt may lack the field.
+      return { sort: by(`${key}.sort`, { missing: '_last', unmapped_type: 'keyword' }) };
+    case 'deductible':
+    case 'outOfPocketLimit':
+      return {
+        score: child('planCostShare', amount(key, isDescending, ofOrg(filter.org))),
+        sort: by('_score'),
+      };
+    case 'serviceCopay':
+      return { score: serviceCopay(filter, isDescending), sort: by('_score') };
+  }
+}
+
+/** Returns the price of a plan itself by which it was sorted, from its sort values; empty if it has none. */
+export function readPrice(
+  order: PlanOrder,
+  [value]: readonly unknown[] = [],
+): { readonly [Name in Price]?: number } {
+  const key = order.replace('-', '');
+  if (key !== 'deductible' && key !== 'outOfPocketLimit') return {};
+  if (typeof value !== 'number' || value === 0 || value >= beyondAll) return {};
+  return { [key]: value < 2 * free ? 0 : value };
+}
+
+/** Beyond all amounts, and still a score that Elasticsearch can represent. */
+const beyondAll = 1e30;
+/** The score of the amount 0, which is more than none. Added to any other amount, it is rounded away. */
+const free = 1e-30;
+
+/** Makes an amount the score of the documents that match the clauses. */
+function amount(field: string, isDescending: boolean, clauses: readonly Query[]): Query {
+  return {
+    function_score: {
+      query: { bool: { filter: [...clauses] } },
+      functions: [
+        { field_value_factor: { field, missing: isDescending ? 0 : beyondAll } },
+        { filter: { exists: { field } }, weight: free },
+      ],
+      score_mode: 'sum',
+      boost_mode: 'replace',
+    },
+  };
+}
+
+/** Gives a plan the score of its best child: the lowest, or in descending order the highest. */
+function child(type: string, query: Query, mode: 'min' | 'max' = 'max'): Query {
+  return hasChild(type, query, { score_mode: mode });
+}
+
+/** The copay of the service that the filter selects, in either form. */
+function serviceCopay(filter: PlanFilter, isDescending: boolean): Query {
+  const own = ofOrg(filter.org);
+  const shares = [...own, ...selectedShares(filter)];
+  const mode = isDescending ? 'max' : 'min';
+  const benefit = amount('copay', isDescending, [...own, ...selectedBenefit(filter)]);
+  const service: Query = {
+    bool: {
+      filter: [hasChild('linkedService', { bool: { filter: [...own, ...selectedService(filter)] } })],
+      must: [child('planserviceCostShare', amount('copay', isDescending, shares), mode)],
+    },
+  };
+  return {
+    dis_max: { queries: [child('benefit', benefit, mode), child('linkedPlanService', service, mode)] },
+  };
+}

@@ -1,0 +1,185 @@
+import type { Search } from '../client.ts';
+import { type PageBounds, readHits } from '../pages.ts';
+import { ofOrg } from './clauses.ts';
+import { type PlanFilter, planClauses } from './plan-filter.ts';
+import { type PlanOrder, readPrice, toOrder } from './plan-order.ts';
+import { readCosts, soldInPartOf } from './premium-query.ts';
+import { readServicePrices, type ServicePrice } from './service-price.ts';
+
+/** A plan in a list. */
+export interface PlanSummary extends ServicePrice {
+  readonly objectId: string;
+  readonly _org: string;
+  readonly planType: string;
+  readonly creationDate: string;
+  readonly revision: number;
+  readonly planName?: string;
+  readonly issuer?: string;
+  readonly planYear?: number;
+  readonly state?: string;
+  readonly metalLevel?: string;
+  /** If the list is sorted by it. */
+  readonly deductible?: number;
+  readonly outOfPocketLimit?: number;
+  /** What the plan costs the people who ask, in dollars. */
+  readonly premium?: number;
+  readonly yearWithoutCare?: number;
+  readonly yearWithDiabetes?: number;
+  readonly yearAtMost?: number;
+  /** With `q`: the names of services that matched, as HTML. */
+  readonly highlights?: string[];
+}
+
+/** The position after a plan in a list: its sort values. */
+export type PlanPlace = readonly (string | number | null)[];
+
+/** The fields whose values can be counted. */
+export type Facet = 'planYear' | 'state' | 'market' | 'metalLevel' | 'issuer' | 'planType';
+
+export interface FacetValue {
+  readonly value: string;
+  readonly count: number;
+}
+
+/** What to count in all matching plans, not only on one page. */
+export interface Counts {
+  readonly total: boolean;
+  readonly facets: readonly Facet[];
+}
+
+export interface Counted {
+  readonly total?: number;
+  readonly facets?: Partial<Record<Facet, FacetValue[]>>;
+  /** Whether a part of the county has other plans or prices. */
+  readonly needsZipCode?: boolean;
+  /** If there are no plans at all: the conditions that none meets even alone. */
+  readonly unmatched?: Condition[];
+}
+
+/** The name of a condition in a filter. */
+type Condition = keyof PlanFilter;
+
+export interface FoundPlans {
+  readonly items: readonly PlanSummary[];
+  /** The position of the last item, if another page follows. */
+  readonly end: PlanPlace | undefined;
+  readonly counted: Counted;
+}
+
+/** Maximum number of values of a facet. */
+const maxValues = 50;
+
+/** Finds at most `limit` plans after a position. Throws `Failure('unavailable')`, also after `timeoutMs`. */
+export async function findPlans(
+  search: Search,
+  filter: PlanFilter,
+  order: PlanOrder,
+  { after, ...bounds }: PageBounds & { readonly after: PlanPlace | undefined },
+  counts: Counts,
+): Promise<FoundPlans> {
+  const { score, sort } = toOrder(order, filter);
+  const request = {
+    index: search.names.plans,
+    query: { bool: { filter: planClauses(filter), ...(score !== undefined && { must: [score] }) } },
+    sort,
+    ...(after !== undefined && { search_after: [...after] }),
+    track_total_hits: counts.total,
+    ...(counts.facets.length > 0 && { aggs: countValues(counts.facets) }),
+    _source: [...summaryFields],
+  };
+  const [{ items, more, total, aggregations }, isDivided] = await Promise.all([
+    readHits<PlanSummary>(search, bounds, request),
+    after === undefined && findDivision(search, filter, bounds),
+  ]);
+  const ids = items.flatMap(({ _id: id }) => id ?? []);
+  const prices =
+    order.endsWith('serviceCopay') && ids.length > 0
+      ? await readServicePrices(search, filter, order.startsWith('-'), ids, bounds)
+      : undefined;
+  const plans = items.flatMap(({ _source: plan, sort: place, inner_hits: inner }) => {
+    if (plan === undefined) return [];
+    const highlights = filter.q === undefined ? {} : { highlights: readHighlights(inner) };
+    const costs = filter.county && readCosts(filter.county, inner);
+    return [{ ...plan, ...readPrice(order, place), ...costs, ...prices?.get(plan.objectId), ...highlights }];
+  });
+  const isEmpty = after === undefined && plans.length === 0 && Object.values(filter).some(isGiven);
+  return {
+    items: plans,
+    // Strings, numbers and null, by the fields of the sort.
+    end: more ? (items.at(-1)?.sort as PlanPlace | undefined) : undefined,
+    counted: {
+      ...(counts.total && total !== undefined && { total }),
+      ...(counts.facets.length > 0 && {
+        facets: Object.fromEntries(counts.facets.map((facet) => [facet, readValues(aggregations?.[facet])])),
+      }),
+      ...(isDivided && { needsZipCode: true }),
+      ...(isEmpty && { unmatched: await findUnmatched(search, filter, bounds) }),
+    },
+  };
+}
+
+const isGiven = (value: unknown) => value !== undefined;
+
+/** Finds out whether plans are sold in a part of the county only, if the filter names no ZIP code in it. */
+async function findDivision(
+  search: Search,
+  { org, county }: PlanFilter,
+  bounds: PageBounds,
+): Promise<boolean> {
+  if (county === undefined || county.zipCode !== undefined) return false;
+  const query = { bool: { filter: [...ofOrg(org), soldInPartOf(county.county)] } };
+  const request = { index: search.names.plans, query, terminate_after: 1, _source: false };
+  return (await readHits(search, { ...bounds, limit: 1 }, request)).items.length > 0;
+}
+
+/** Finds the conditions that no plan meets even alone. Without any plan of the organisation, this is only `org`. */
+async function findUnmatched(search: Search, filter: PlanFilter, bounds: PageBounds): Promise<Condition[]> {
+  const { org } = filter;
+  const names = (Object.keys(filter) as Condition[]).filter((name) => isGiven(filter[name]));
+  const aggs = Object.fromEntries(
+    ['org' as const, ...names].map((name) => {
+      return [name, { filter: { bool: { filter: planClauses({ org, [name]: filter[name] }) } } }];
+    }),
+  );
+  const { aggregations = {} } = await readHits(
+    search,
+    { ...bounds, limit: 0 },
+    { index: search.names.plans, aggs },
+  );
+  const found = aggregations as Partial<Record<Condition, { readonly doc_count: number }>>;
+  const unmatched = names.filter((name) => found[name]?.doc_count === 0);
+  return found.org?.doc_count === 0 ? ['org'] : unmatched;
+}
+
+const summaryFields = [
+  ...(['objectId', '_org', 'planType', 'creationDate', 'revision'] as const),
+  ...(['planName', 'issuer', 'planYear', 'state', 'metalLevel'] as const),
+];
+
+const countValues = (facets: readonly Facet[]) =>
+  Object.fromEntries(facets.map((field) => [field, { terms: { field, size: maxValues } }]));
+
+function readValues(aggregation: unknown): FacetValue[] {
+  // The aggregation of `countValues`; none if the index lacks the field.
+  const { buckets = [] } = (aggregation ?? {}) as {
+    readonly buckets?: readonly { readonly key: string | number; readonly doc_count: number }[];
+  };
+  return buckets.map(({ key, doc_count: count }) => ({ value: String(key), count }));
+}
+
+interface Linked {
+  readonly highlight?: { readonly name?: readonly string[] };
+  readonly inner_hits?: InnerHits;
+}
+
+type InnerHits = Readonly<Record<string, { readonly hits: { readonly hits: readonly Linked[] } }>>;
+
+/** Returns the names of services, which are two relations below the plan, and of benefits. */
+function readHighlights(found: unknown): string[] {
+  // The inner hits that `service-names.ts` requests.
+  const { linkedPlanService: services, benefit: benefits } = (found ?? {}) as InnerHits;
+  const named = (services?.hits.hits ?? []).flatMap(
+    ({ inner_hits: inner }) => inner?.['linkedService']?.hits.hits ?? [],
+  );
+  return [...named, ...(benefits?.hits.hits ?? [])].flatMap(({ highlight }) => highlight?.name ?? []);
+}

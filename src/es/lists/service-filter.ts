@@ -1,0 +1,85 @@
+import type { Query } from '../client.ts';
+import { anyOf, hasChild, nameIs, ofOrg } from './clauses.ts';
+import type { PlanFilter } from './plan-filter.ts';
+
+/**
+ * Matches benefits that are drugs, to which the separate deductible of a plan applies: their codes have the word `drugs`,
+ * as in `generic-drugs`. A `medical-service-drug` is given by a doctor, and paid like the visit.
+ */
+const isDrug: Query = { regexp: { code: '(.*-)?drugs(-.*)?' } };
+
+/** Whether the filter has conditions on a service. */
+export function hasService(filter: PlanFilter): boolean {
+  return [...selectedService(filter), ...selectedShares(filter)].length > 0;
+}
+
+/** Returns the conditions on one benefit. Only a fixed amount is a copay. */
+export function selectedBenefit(filter: PlanFilter): Query[] {
+  const { service, serviceName, serviceCopayMin, serviceCopayMax } = filter;
+  const copay = range('copay', serviceCopayMin, serviceCopayMax);
+  return [
+    { term: { covered: true } },
+    ...copay,
+    ...(copay.length === 0 ? [] : [{ bool: { must_not: [{ exists: { field: 'coinsurance' } }] } }]),
+    ...(service === undefined
+      ? []
+      : [anyOf([{ term: { code: service.toLowerCase() } }, { term: { objectId: service } }])]),
+    ...(serviceName === undefined ? [] : [nameIs(serviceName)]),
+    ...benefitDeductible(filter),
+  ];
+}
+
+/**
+ * Returns the conditions on the deductible of a benefit: 0 if none applies, otherwise that of the plan. A source that
+ * does not say whether it applies must not make a service look cheaper, so then it does.
+ */
+function benefitDeductible({
+  org,
+  serviceDeductibleMin: least,
+  serviceDeductibleMax: most,
+}: PlanFilter): Query[] {
+  const [deductible] = range('deductible', least, most);
+  const [drugDeductible] = range('drugDeductible', least, most);
+  if (deductible === undefined || drugDeductible === undefined) return [];
+  const noSeparate: Query = {
+    bool: { filter: [deductible], must_not: [{ exists: { field: 'drugDeductible' } }] },
+  };
+  const inPlanWith = (shares: Query): Query => {
+    const plan = hasChild('planCostShare', { bool: { filter: [shares, ...ofOrg(org)] } });
+    return { has_parent: { parent_type: 'plan', query: { bool: { filter: [plan, ...ofOrg(org)] } } } };
+  };
+  const applies = anyOf([
+    { bool: { filter: [inPlanWith(deductible)], must_not: [isDrug] } },
+    { bool: { filter: [isDrug, inPlanWith(anyOf([drugDeductible, noSeparate]))] } },
+  ]);
+  const none: Query = { term: { deductibleApplies: 'no' } };
+  const isFree = (least ?? 0) <= 0;
+  return [anyOf([{ bool: { filter: [applies], must_not: [none] } }, ...(isFree ? [none] : [])])];
+}
+
+/** Returns the conditions on a service of the older form that `service` and `serviceName` set. */
+export function selectedService({ service, serviceName }: PlanFilter): Query[] {
+  return [
+    ...(service === undefined ? [] : [{ term: { objectId: service } }]),
+    ...(serviceName === undefined ? [] : [nameIs(serviceName)]),
+  ];
+}
+
+/** Returns the conditions on the cost shares of such a service. */
+export function selectedShares(filter: PlanFilter): Query[] {
+  return [
+    ...range('copay', filter.serviceCopayMin, filter.serviceCopayMax),
+    ...range('deductible', filter.serviceDeductibleMin, filter.serviceDeductibleMax),
+  ];
+}
+
+/** Returns a clause for values within the bounds; none without bounds. */
+export function range<Value extends number | string>(
+  field: string,
+  gte: Value | undefined,
+  lte: Value | undefined,
+): Query[] {
+  if (gte === undefined && lte === undefined) return [];
+  const bounds = { ...(gte !== undefined && { gte }), ...(lte !== undefined && { lte }) };
+  return [{ range: { [field]: bounds } } as Query];
+}

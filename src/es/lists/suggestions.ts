@@ -1,0 +1,130 @@
+import type { Aggregation, Query, Search } from '../client.ts';
+import { searchDocuments } from '../search-documents.ts';
+import { anyOf, nameHas, nameIs, ofOrg, typeBeginsWith } from './clauses.ts';
+import { planHas } from './plan-names.ts';
+
+/** Names of services and types of plans, the most frequent ones first. */
+export interface Suggestions {
+  readonly serviceNames: string[];
+  readonly planTypes: string[];
+}
+
+/** What somebody may have meant who typed a text into a search box. */
+export interface Meant {
+  readonly services: { readonly code?: string; readonly name: string }[];
+  readonly planNames: string[];
+}
+
+interface Bucket {
+  readonly key: string;
+  readonly names?: Buckets;
+}
+
+interface Buckets {
+  readonly buckets: readonly Bucket[];
+}
+
+interface Bounds {
+  /** Maximum number of each kind. */
+  readonly size: number;
+  readonly timeoutMs: number;
+  readonly signal: AbortSignal;
+}
+
+/** Maximum number of documents that a shard reads for one request. */
+const terminateAfter = 300_000;
+
+/**
+ * Finds names and types that complete a text, in the documents of an organisation, or of all if it is undefined. After
+ * the time-out, returns those found so far. Throws `Failure('unavailable')`.
+ */
+export async function findSuggestions(
+  search: Search,
+  text: string,
+  org: string | undefined,
+  bounds: Bounds,
+): Promise<Suggestions> {
+  const { size } = bounds;
+  const { serviceNames, planTypes } = await countValues(
+    search,
+    [nameHas(text), typeBeginsWith(text)],
+    org,
+    {
+      serviceNames: { terms: { field: 'name.keyword', size } },
+      planTypes: { terms: { field: 'planType', size } },
+    },
+    bounds,
+  );
+  return { serviceNames: keys(serviceNames), planTypes: keys(planTypes) };
+}
+
+/** Abbreviations that people type for services. */
+const spoken: ReadonlyMap<string, string> = new Map([
+  ['pcp', 'primary care'],
+  ['er', 'emergency room'],
+  ['pt', 'physical therapy'],
+  ['rx', 'drugs'],
+]);
+
+/** Finds services and plans by a text from a search box; if none has it, those that are written similarly. */
+export async function findMeant(
+  search: Search,
+  text: string,
+  org: string | undefined,
+  bounds: Bounds,
+): Promise<Meant> {
+  const { size } = bounds;
+  const aggs = {
+    // The same service has several names, and one of the older form has no code.
+    services: {
+      terms: { field: 'code', missing: '', size },
+      aggs: { names: { terms: { field: 'name.keyword', size } } },
+    },
+    planNames: { terms: { field: 'planName.keyword', size } },
+  };
+  const find = async (clauses: readonly Query[]): Promise<Meant> => {
+    const { services, planNames } = await countValues(search, clauses, org, aggs, bounds);
+    return {
+      services: (services?.buckets ?? []).flatMap(({ key: code, names }) => {
+        const [first, ...others] = keys(names);
+        if (first === undefined) return [];
+        return code === '' ? [first, ...others].map((name) => ({ name })) : [{ code, name: first }];
+      }),
+      planNames: keys(planNames),
+    };
+  };
+  const words = spoken.get(text.trim().toLowerCase());
+  // Services have the id of their plan, too.
+  const plans = { bool: { filter: [{ term: { relation: 'plan' } }, planHas(text, org)] } };
+  const found = await find(words === undefined ? [nameHas(text), plans] : [nameIs(words)]);
+  if (found.services.length + found.planNames.length > 0) return found;
+  return await find([isSimilar('name', text), isSimilar('planName', text)]);
+}
+
+/** Matches if each word is at most two typing errors from one of the field, and begins like it. */
+const isSimilar = (field: string, query: string): Query => ({
+  match: { [field]: { query, operator: 'and', fuzziness: 'AUTO', prefix_length: 1 } },
+});
+
+/** Counts values in the documents that match one of the clauses. */
+async function countValues<Name extends string>(
+  search: Search,
+  clauses: readonly Query[],
+  org: string | undefined,
+  aggs: Readonly<Record<Name, Aggregation>>,
+  { timeoutMs, signal }: Bounds,
+): Promise<{ readonly [Key in Name]?: Buckets }> {
+  const query: Query = {
+    bool: {
+      filter: [...ofOrg(org), anyOf(clauses)],
+      // Lists do not find plans by benefits that they do not cover.
+      must_not: [{ term: { covered: false } }],
+    },
+  };
+  const request = { query, size: 0, sort: [], aggs, trackTotalHits: false, timeoutMs, terminateAfter };
+  const { aggregations } = await searchDocuments(search, request, undefined, signal);
+  // These are aggregations of terms.
+  return aggregations as { readonly [Key in Name]?: Buckets };
+}
+
+const keys = (terms: Buckets | undefined): string[] => (terms?.buckets ?? []).map(({ key }) => key);

@@ -1,0 +1,47 @@
+import type { Metrics } from '../metrics/metrics.ts';
+
+/**
+ * State of a role: `starting` until all of its engines have been reachable, `stopping` while it finishes its work after
+ * a signal.
+ */
+export type RoleState = 'starting' | 'ready' | 'stopping';
+
+/** The media type that the contract declares for `/metrics`. */
+const metricsType = 'text/plain; version=0.0.4';
+
+/**
+ * Serves /livez, /readyz and /metrics on `hostname:port`, for roles without an API. Returns a function that stops the
+ * server.
+ *
+ * @param refusal returns why the process refuses to work; undefined if it does not
+ */
+export function serveHealth(
+  hostname: string,
+  port: number,
+  state: () => RoleState,
+  metrics: Metrics,
+  refusal: () => string | undefined = () => undefined,
+): () => Promise<void> {
+  const server = Bun.serve({
+    hostname,
+    port,
+    async fetch(request) {
+      switch (new URL(request.url).pathname) {
+        case '/livez':
+          return Response.json({ status: 'ok' });
+        case '/readyz': {
+          const now = state();
+          return Response.json(
+            { status: now === 'ready' ? 'ok' : now, detail: now === 'stopping' ? undefined : refusal() },
+            { status: now === 'ready' ? 200 : 503 },
+          );
+        }
+        case '/metrics':
+          return new Response(await metrics.text(), { headers: { 'content-type': metricsType } });
+        default:
+          return new Response(null, { status: 404 });
+      }
+    },
+  });
+  return () => server.stop(true);
+}

@@ -1,0 +1,198 @@
+import { createHash } from 'node:crypto';
+import { createReadStream, createWriteStream } from 'node:fs';
+import { mkdir, open, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import { createGzip } from 'node:zlib';
+import { Failure } from '../../lib/failure.ts';
+
+/*
+ * The folder of a backup: files of compressed JSON lines, and `manifest.json`, which lists them with their checksums.
+ *
+ * A file never changes, and the manifest is replaced when all new files are on disk. So an interrupted backup leaves the
+ * former one as it was.
+ */
+
+/**
+ * The number of the format of backups. Increase it if earlier versions cannot read a change of their records, and let
+ * this version read all former ones: `test/store/backups` has one of each.
+ */
+const backupFormat = 1;
+const manifestName = 'manifest.json';
+const fileNames = /^(store|history)-\d+\.jsonl\.gz$/;
+
+/** A complete file of a backup. */
+export interface BackupFile {
+  readonly name: string;
+  readonly bytes: number;
+  readonly sha256: string;
+}
+
+export interface Manifest {
+  readonly format: number;
+  /** The id of the store. */
+  readonly store: string;
+  /** Its setting `NAME_PREFIX`. */
+  readonly prefix: string;
+  /** The first number that its Redis has issued, in decimal digits. */
+  readonly born: string;
+  /** The position before the first change. */
+  readonly position: number;
+  /** When the backup was complete. */
+  readonly at: string;
+  readonly files: readonly BackupFile[];
+}
+
+/** The folder does not have what the command needs. The message says what to do. */
+export class BackupError extends Failure {
+  constructor(detail: string, cause?: unknown) {
+    super('backup', detail, { cause });
+  }
+}
+
+/** Reads the manifest; undefined if the folder has none. Throws `BackupError` if it is unreadable. */
+export async function readManifest(folder: string): Promise<Manifest | undefined> {
+  const path = join(folder, manifestName);
+  let text: string;
+  try {
+    text = await readFile(path, 'utf8');
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;
+    throw error;
+  }
+  const { checksum, ...manifest } = parse(text);
+  if (checksum !== digest(manifest)) throw new BackupError(`${path} is damaged. Use another backup.`);
+  // `writeManifest` has written it.
+  const { format } = manifest as unknown as Manifest;
+  if (format > backupFormat) {
+    throw new BackupError(
+      `The backup in ${folder} has format ${format}, but this version of Planbase reads formats up to ${backupFormat}. Use a newer version.`,
+    );
+  }
+  return manifest as unknown as Manifest;
+}
+
+/** Returns an empty object if the text is not JSON. */
+function parse(text: string): Readonly<Record<string, unknown>> {
+  try {
+    return JSON.parse(text) ?? {};
+  } catch {
+    return {};
+  }
+}
+
+const digest = (manifest: object) => createHash('sha256').update(JSON.stringify(manifest)).digest('hex');
+
+/** Whoever can read the files can read all plans. */
+const ownerOnly = { mode: 0o600 };
+
+/** Replaces the manifest, and then removes the files that it does not list. */
+export async function writeManifest(folder: string, content: Omit<Manifest, 'format'>): Promise<Manifest> {
+  const manifest = { format: backupFormat, ...content };
+  for (const file of manifest.files) {
+    if (!(await isPresent(folder, file)))
+      throw new BackupError(`${file.name} was removed meanwhile. Try again.`);
+  }
+  const path = join(folder, manifestName);
+  await writeFile(
+    `${path}.new`,
+    `${JSON.stringify({ ...manifest, checksum: digest(manifest) }, undefined, 2)}\n`,
+    ownerOnly,
+  );
+  await flush(`${path}.new`);
+  await rename(`${path}.new`, path);
+  await flush(folder);
+  const listed = new Set(manifest.files.map(({ name }) => name));
+  for (const name of await readdir(folder)) {
+    if (fileNames.test(name) && !listed.has(name)) await rm(join(folder, name));
+  }
+  return manifest;
+}
+
+/** Returns whether the folder has this file, in its full length. */
+export async function isPresent(folder: string, { name, bytes }: BackupFile): Promise<boolean> {
+  const found = await stat(join(folder, name)).catch(() => undefined);
+  return found?.size === bytes;
+}
+
+/** Writes pages of records to a file, and creates the folder if necessary. */
+export async function writeRecords(
+  folder: string,
+  name: string,
+  pages: AsyncIterable<readonly unknown[]>,
+): Promise<BackupFile> {
+  const hash = createHash('sha256');
+  let bytes = 0;
+  await mkdir(folder, { recursive: true, mode: 0o700 });
+  const path = join(folder, name);
+  await pipeline(
+    async function* () {
+      for await (const page of pages) {
+        if (page.length > 0) yield page.map((record) => `${JSON.stringify(record)}\n`).join('');
+      }
+    },
+    createGzip(),
+    async function* (compressed: AsyncIterable<Buffer>) {
+      for await (const chunk of compressed) {
+        hash.update(chunk);
+        bytes += chunk.length;
+        yield chunk;
+      }
+    },
+    createWriteStream(path, ownerOnly),
+  );
+  await flush(path);
+  return { name, bytes, sha256: hash.digest('hex') };
+}
+
+/** Makes sure that a file, or the names in a folder, survive a crash of the machine. */
+async function flush(path: string): Promise<void> {
+  const handle = await open(path, 'r');
+  try {
+    await handle.sync();
+  } finally {
+    await handle.close();
+  }
+}
+
+/** Throws `BackupError` if a file is missing or damaged, with the names of all such files. */
+export async function verifyFiles(folder: string, { files }: Manifest, signal: AbortSignal): Promise<void> {
+  const damaged: string[] = [];
+  for (const file of files) {
+    const hash = createHash('sha256');
+    try {
+      for await (const chunk of createReadStream(join(folder, file.name), { signal })) hash.update(chunk);
+    } catch (error) {
+      signal.throwIfAborted();
+      damaged.push(`${file.name} (${error instanceof Error ? error.message : error})`);
+      continue;
+    }
+    if (hash.digest('hex') !== file.sha256) damaged.push(file.name);
+  }
+  if (damaged.length === 0) return;
+  throw new BackupError(`Damaged files in ${folder}: ${damaged.join(', ')}. Use another backup.`);
+}
+
+/** Yields the records of a file, in pages of about `pageBytes`. */
+export async function* readRecords(path: string, pageBytes = 1_048_576): AsyncGenerator<readonly unknown[]> {
+  const text = Bun.file(path)
+    .stream()
+    .pipeThrough(new DecompressionStream('gzip'))
+    .pipeThrough(new TextDecoderStream());
+  let page: unknown[] = [];
+  let size = 0;
+  let rest = '';
+  for await (const chunk of text) {
+    const lines = (rest + chunk).split('\n');
+    rest = lines.pop() ?? '';
+    for (const line of lines) {
+      page.push(JSON.parse(line));
+      size += line.length;
+      if (size < pageBytes) continue;
+      yield page;
+      page = [];
+      size = 0;
+    }
+  }
+  if (page.length > 0) yield page;
+}

@@ -1,0 +1,173 @@
+import { join } from 'node:path';
+import type { Engines } from '../../engines.ts';
+import { type BulkStep, encodeSteps, sendBulk } from '../../es/bulk.ts';
+import type { Search } from '../../es/client.ts';
+import { tree } from '../../es/generated/tree.ts';
+import { ensureHistory, type HistoryDocument, toHistoryStep } from '../../es/history-index.ts';
+import { listForeign, listIndices } from '../../es/indices.ts';
+import { refresh } from '../../es/refresh.ts';
+import { mapSearchErrors } from '../../es/search-errors.ts';
+import { toReason } from '../../lib/error-reason.ts';
+import { failpoint } from '../../lib/failpoint.ts';
+import { Failure } from '../../lib/failure.ts';
+import { backoffMs } from '../../lib/retry.ts';
+import { listIds } from '../../plan/tree.ts';
+import {
+  beginRestore,
+  type ChangeRecord,
+  finishRestore,
+  type PlanRecord,
+  restoreKey,
+  restoreLetter,
+  restoreRevisions,
+} from '../../store/backup.ts';
+import type { Store } from '../../store/connection.ts';
+import { mapRedisErrors } from '../../store/errors.ts';
+import { readStoreId } from '../../store/identity.ts';
+import { forgetHistoryLoss } from '../../store/indexing/index-loss.ts';
+import type { BackupRecord, Counted } from './backup.ts';
+import { BackupError, type Manifest, readRecords } from './folder.ts';
+
+/*
+ * A restore writes a backup into a store without data. No process works on the store until it is complete, not even if
+ * the restore is killed. Then the same command continues, because every step can be repeated.
+ *
+ * The search index is not part of a backup: search consumers create and fill it, as after its loss.
+ */
+
+/** A verified backup, and how to write it. */
+export interface Source {
+  readonly folder: string;
+  readonly manifest: Manifest;
+  readonly counted: Counted;
+}
+
+/** Restores a backup into a store without data. Throws `Failure`. */
+export async function restore({ store, search }: Engines, source: Source): Promise<void> {
+  const { manifest } = source;
+  const { scope } = store.names;
+  const id = toRestoredId(manifest, scope);
+  const unused = await findUnused(search, id);
+  const state = await beginRestore(store, manifest.at, { ...manifest, id });
+  if (state === 'data') {
+    throw new BackupError(
+      `This store has data already, and a restore would replace it. Use an empty Redis, or another NAME_PREFIX than ${scope}.`,
+    );
+  }
+  if (state === 'other') {
+    throw new BackupError(
+      `Another backup was restored into this store in part. Restore that one again, or delete the keys {${scope}}:* in Redis.`,
+    );
+  }
+  for (const index of unused) await mapSearchErrors(search.indices.delete({ index }));
+  await writeHistory(search, id, source);
+  for await (const records of source.counted(readStoreFile(source))) await writeToStore(store, records);
+  await failpoint('restore.finish', () => finishRestore(store));
+}
+
+/** Restores only what the history of a running store lacks. Throws `Failure`. */
+export async function restoreHistory({ store, search }: Engines, source: Source): Promise<void> {
+  const id = await mapRedisErrors(readStoreId(store));
+  if (id !== toRestoredId(source.manifest, store.names.scope)) {
+    throw new BackupError(`${source.folder} has a backup of another store (${source.manifest.store}).`);
+  }
+  await writeHistory(search, id, source);
+  await forgetHistoryLoss(store);
+}
+
+/** Returns the id of a store that was restored from this backup. A copy must not be mistaken for its original. */
+function toRestoredId({ prefix, store }: Manifest, scope: string): string {
+  return prefix === scope ? store : `${store}-${scope}`;
+}
+
+const filesOf = ({ folder, manifest }: Source, kind: 'store' | 'history') =>
+  manifest.files.filter(({ name }) => name.startsWith(kind)).map(({ name }) => join(folder, name));
+
+async function* readStoreFile(source: Source): AsyncGenerator<readonly BackupRecord[]> {
+  for (const path of filesOf(source, 'store')) {
+    // The checksum shows that `backup` has written the file.
+    for await (const records of readRecords(path)) yield records as readonly BackupRecord[];
+  }
+}
+
+/**
+ * Returns indices without documents that another store has created: processes have started before the restore. Throws
+ * `BackupError` if one has documents.
+ */
+async function findUnused(search: Search, id: string): Promise<readonly string[]> {
+  const foreign = listForeign(await mapSearchErrors(listIndices(search)), id).map(([index]) => index);
+  for (const index of foreign) {
+    await mapSearchErrors(refresh(search, index));
+    const { count } = await mapSearchErrors(search.count({ index }));
+    if (count === 0) continue;
+    throw new BackupError(
+      `The index ${index} in Elasticsearch belongs to another store. Correct ELASTICSEARCH_URLS, or use another NAME_PREFIX than ${search.names.scope}.`,
+    );
+  }
+  return foreign;
+}
+
+/** Yields the history, and then the changes that were still in the stream. */
+async function* readRevisions(source: Source): AsyncGenerator<readonly HistoryDocument[]> {
+  for (const path of filesOf(source, 'history')) {
+    // They were read from the index.
+    for await (const documents of readRecords(path)) yield documents as readonly HistoryDocument[];
+  }
+  for await (const records of readStoreFile(source)) {
+    yield records
+      .filter((record) => record.kind === 'change')
+      .map(({ kind: _kind, ...document }) => document);
+  }
+}
+
+/** Adds the revisions that the history lacks. */
+async function writeHistory(search: Search, id: string, source: Source): Promise<void> {
+  const index = search.names.history;
+  await mapSearchErrors(ensureHistory(search, id));
+  for await (const documents of source.counted(readRevisions(source))) {
+    await create(
+      search,
+      documents.map((document) => toHistoryStep(index, document)),
+    );
+  }
+  await mapSearchErrors(refresh(search, index));
+}
+
+const maxFailures = 8;
+
+/** Creates documents, except those that exist. Tries again for some seconds if Elasticsearch is overloaded. */
+async function create(search: Search, steps: readonly BulkStep[]): Promise<void> {
+  for (let failures = 1; ; failures++) {
+    try {
+      const results = await sendBulk({ search }, [encodeSteps(steps)]);
+      for (const each of results) {
+        if (each.result === 'rejected')
+          throw new BackupError(`The history rejects a revision: ${each.reason}`);
+        if (each.result === 'unfinished') throw each.error;
+      }
+      return;
+    } catch (error) {
+      if (error instanceof BackupError) throw error;
+      if (failures === maxFailures) {
+        const detail = 'Elasticsearch does not take the history. Run the same command again later.';
+        throw new Failure('unavailable', detail, { reason: toReason(error), cause: error });
+      }
+      await Bun.sleep(backoffMs(failures));
+    }
+  }
+}
+
+/** Writes records of a store's file, in the order of the file. Throws `Failure('unavailable')`. */
+export async function writeToStore(store: Store, records: readonly BackupRecord[]): Promise<void> {
+  const revisions = records.filter((record) => record.kind === 'plan' || record.kind === 'change');
+  if (revisions.length > 0) await restoreRevisions(store, revisions.map(withObjects));
+  for (const record of records) {
+    if (record.kind === 'key') await restoreKey(store, record);
+    else if (record.kind === 'letter') await restoreLetter(store, record);
+  }
+}
+
+function withObjects<Revision extends PlanRecord | ChangeRecord>(revision: Revision) {
+  const { body } = revision;
+  return { ...revision, objects: body === undefined ? [] : listIds(tree, JSON.parse(body)) };
+}

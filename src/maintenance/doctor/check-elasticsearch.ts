@@ -1,0 +1,154 @@
+import type { Search } from '../../es/client.ts';
+import { type Finding, isAtLeast, type Note } from './finding.ts';
+
+const part = 'elasticsearch';
+const minVersion = [7, 17] as const;
+
+/** Returns a command that changes something in the cluster. */
+type Put = (path: string, body: object) => string;
+
+/**
+ * Checks the cluster, and how its nodes suit the indices.
+ *
+ * @param url one of its nodes
+ */
+export async function checkElasticsearch(search: Search, url: string): Promise<(Finding | Note)[]> {
+  const { version } = await search.info();
+  if (!isAtLeast(version.number, minVersion)) {
+    const problem = `Elasticsearch is ${version.number}, which Planbase does not support.`;
+    return [{ part, problem, fix: 'Install Elasticsearch 7.17, 8 or 9.' }];
+  }
+  const { names } = search;
+  const [settings, indices] = await Promise.all([
+    readSettings(search),
+    search.indices.getSettings({
+      index: [names.plans, names.history],
+      expand_wildcards: 'all',
+      ignore_unavailable: true,
+    }),
+  ]);
+  const { origin, username } = new URL(url);
+  const put: Put = (path, body) =>
+    `curl -X PUT ${username && `-u ${username} `}${origin}/${path} -H 'content-type: application/json' -d '${JSON.stringify(body)}'`;
+  const found = await Promise.all([
+    checkCopies(search, indices, put),
+    checkDisks(search, settings),
+    findBlocks(settings, indices, put),
+    checkAutomaticIndices(search, settings, put),
+  ]);
+  return found.flat();
+}
+
+type Settings = (name: string) => string | undefined;
+type Indices = Awaited<ReturnType<Search['indices']['getSettings']>>;
+
+async function readSettings(search: Search): Promise<Settings> {
+  const groups = await search.cluster.getSettings({ include_defaults: true, flat_settings: true });
+  const { transient, persistent, defaults = {} } = groups;
+  return (name) => {
+    const value = transient[name] ?? persistent[name] ?? defaults[name];
+    return value === undefined ? undefined : String(value);
+  };
+}
+
+async function checkCopies(search: Search, indices: Indices, put: Put): Promise<(Finding | Note)[]> {
+  const { number_of_data_nodes: nodes } = await search.cluster.health();
+  if (nodes === 1) {
+    const note =
+      'There is one node, so a broken disk loses the history. If you have started more, they have not joined.';
+    return [{ part, note }];
+  }
+  return Object.entries(indices).flatMap(([index, { settings }]) => {
+    const copies = Number(settings?.index?.number_of_replicas ?? 0) + 1;
+    if (copies <= nodes) return [];
+    const loss =
+      index === search.names.history
+        ? 'Revisions exist nowhere else'
+        : 'Searches fail while a node with its only copy is down';
+    const problem = `${index} should have ${copies} copies, but there are only ${nodes} nodes for data. ${loss}.`;
+    const fewer = { index: { number_of_replicas: nodes - 1 } };
+    return [{ part, problem, fix: `Start more nodes, or accept this: ${put(`${index}/_settings`, fewer)}` }];
+  });
+}
+
+/** Finds indices that take no writes, such as after a full disk. */
+function findBlocks(settings: Settings, indices: Indices, put: Put): Finding[] {
+  const findings: Finding[] = [];
+  const add = (what: string, block: string, path: string, body: object) => {
+    const problem = `${what} no writes (${block}), so new ones do not become searchable.`;
+    const fix = `If a disk is full, free space there. If the block remains: ${put(path, body)}`;
+    findings.push({ part, problem, fix });
+  };
+  for (const name of ['read_only', 'read_only_allow_delete']) {
+    const block = `cluster.blocks.${name}`;
+    if (settings(block) === 'true')
+      add('Elasticsearch takes', block, '_cluster/settings', {
+        persistent: { [block]: null },
+        transient: { [block]: null },
+      });
+  }
+  for (const [index, { settings: own }] of Object.entries(indices)) {
+    for (const [name, value] of Object.entries(own?.index?.blocks ?? {})) {
+      const block = `index.blocks.${name}`;
+      // The other ones refuse reads or changes of settings.
+      if (String(value) === 'true' && /^(read_only|write)/.test(name))
+        add(`${index} takes`, block, `${index}/_settings`, { [block]: null });
+    }
+  }
+  return findings;
+}
+
+const disk = 'cluster.routing.allocation.disk';
+
+async function checkDisks(search: Search, settings: Settings): Promise<Finding[]> {
+  const watched = `${disk}.threshold_enabled`;
+  if (settings(watched) === 'false') {
+    const problem = 'Elasticsearch does not watch its disks, so a full one may damage indices.';
+    return [{ part, problem, fix: `elasticsearch.yml of each node: ${watched}: true` }];
+  }
+  const { nodes } = await search.nodes.stats({ metric: 'fs' });
+  return Object.values(nodes).flatMap(({ name, fs }) => {
+    const { total_in_bytes: total = 0, available_in_bytes: free = 0 } = fs?.total ?? {};
+    const minFree = (level: string) =>
+      toFreeBytes(
+        total,
+        settings(`${disk}.watermark.${level}`),
+        settings(`${disk}.watermark.${level}.max_headroom`),
+      );
+    const toGb = (bytes: number) => `${(bytes / 2 ** 30).toFixed(1)} GB`;
+    const [low, flood] = [minFree('low'), minFree('flood_stage')];
+    if (total === 0 || free >= low) return [];
+    const problem = `The disk of ${name} has ${toGb(free)} left. Below ${toGb(low)} it gets no more copies, and below ${toGb(flood)} its indices become read-only.`;
+    return [{ part, problem, fix: 'Free space there, or add a node.' }];
+  });
+}
+
+/**
+ * Returns how many bytes of a disk must be free for a watermark: a share of the disk that may be used, such as `85%` or
+ * `0.85`, or free bytes, such as `500mb`.
+ *
+ * @param headroom the most that a share demands, since Elasticsearch 8.5; `-1` for no limit
+ */
+export function toFreeBytes(total: number, watermark = '85%', headroom = '-1'): number {
+  const share = /^([\d.]+)(%?)$/.exec(watermark);
+  if (share === null) return toBytes(watermark);
+  const free = total * (1 - Number(share[1]) / (share[2] === '' ? 1 : 100));
+  return headroom === '-1' ? free : Math.min(free, toBytes(headroom));
+}
+
+/** Converts a size of Elasticsearch, such as `1.5gb`. */
+function toBytes(size: string): number {
+  const [, number, unit = ''] = /^([\d.]+)([kmgtp]?)b?$/i.exec(size) ?? [];
+  return Number(number) * 1_024 ** ' kmgtp'.indexOf(unit.toLowerCase() || ' ');
+}
+
+/** Search consumers create a template that forbids it, unless they lack the permission. */
+async function checkAutomaticIndices(search: Search, settings: Settings, put: Put): Promise<Finding[]> {
+  const { scope } = search.names;
+  const name = 'action.auto_create_index';
+  if (settings(name) === 'false' || (await search.indices.existsIndexTemplate({ name: scope }))) return [];
+  const problem =
+    'A write to a deleted index may create it again without its mapping, because there is no index template that forbids it.';
+  const value = { persistent: { [name]: `-${scope}-*,+*` } };
+  return [{ part, problem, fix: put('_cluster/settings', value) }];
+}

@@ -1,0 +1,82 @@
+import { clockWarnings, measureClock } from '../../store/clock.ts';
+import type { Store } from '../../store/connection.ts';
+import {
+  checkDurability,
+  clusterRefusal,
+  describeRefusal,
+  listMissingReplicas,
+  listWarnings,
+} from '../../store/durability.ts';
+import { memoryWarnings, readMemory } from '../../store/memory.ts';
+import { settingWarnings } from '../../store/shared-settings.ts';
+import { type Finding, isAtLeast } from './finding.ts';
+
+const minVersion = [7, 0] as const;
+
+/** Checks Redis, its clock, and the settings that the processes have stored there. */
+export async function checkRedis(store: Store, url: string): Promise<Finding[]> {
+  const cli = toCli(url);
+  // Redis writes no line for a default, unless there is one. Without the first `CONFIG REWRITE`, which makes a line of the
+  // current value, the next restart would take that from an included file again.
+  const setting = (text: string) =>
+    `${cli} CONFIG REWRITE; ${cli} CONFIG SET ${text} && ${cli} CONFIG REWRITE    # and correct files that redis.conf includes`;
+  const findings: Finding[] = [];
+  const add = (problem: string, fix: string) => findings.push({ part: 'redis', problem, fix });
+
+  const version = await readInfo(store, 'server', 'redis_version');
+  if (!isAtLeast(version, minVersion))
+    add(`Redis is ${version}, which lacks functions.`, 'Install Redis 7.0 or newer.');
+  const durability = await checkDurability(store);
+  const refused = describeRefusal(durability);
+  const machineBytes = Number(await readInfo(store, 'memory', 'total_system_memory'));
+  if (refused === clusterRefusal) add(refused, 'Remove cluster-enabled from redis.conf, and restart Redis.');
+  else if (refused !== undefined) add(refused, setting(listSettings(refused, machineBytes)));
+  for (const problem of listWarnings(durability)) add(problem, setting(listSettings(problem, machineBytes)));
+  for (const problem of listMissingReplicas(durability)) add(problem, `${cli} INFO replication`);
+  for (const problem of memoryWarnings(await readMemory(store)))
+    add(problem, `If its machine has room: ${setting('maxmemory SIZE')}`);
+  if (await writesSnapshots(store)) {
+    const problem =
+      'Redis also writes snapshots, and rejects all writes while one fails. The append-only file makes them unnecessary.';
+    add(problem, setting('save ""'));
+  }
+  for (const { text } of clockWarnings(await measureClock(store))) add(text, 'timedatectl set-ntp true');
+  for (const problem of await settingWarnings(store)) {
+    const fix = 'Set the variable in the environment of all processes, then restart them.';
+    findings.push({ part: 'planbase', problem, fix });
+  }
+  return findings;
+}
+
+async function readInfo({ redis }: Store, section: string, name: string): Promise<string> {
+  const line = (await redis.info(section)).split('\r\n').find((each) => each.startsWith(`${name}:`));
+  return line?.slice(name.length + 1) ?? '0';
+}
+
+/** Warnings end with the settings that they recommend. `maxmemory` has no value, because it depends on the machine. */
+function listSettings(warning: string, machineBytes: number): string {
+  const from = warning.lastIndexOf('Set ');
+  const settings = from === -1 ? ['appendfsync always'] : warning.slice(from + 4, -1).split(' and ');
+  const half = `maxmemory ${Math.floor(machineBytes / 2 / 1_048_576)}mb`;
+  return settings.map((each) => (each === 'maxmemory' ? half : each)).join(' ');
+}
+
+/** Returns redis-cli with the options for this Redis. It asks for the password. */
+function toCli(url: string): string {
+  const { protocol, hostname, port, username, password } = new URL(url);
+  return [
+    'redis-cli',
+    ...(['127.0.0.1', 'localhost'].includes(hostname) ? [] : ['-h', hostname]),
+    ...(port === '' || port === '6379' ? [] : ['-p', port]),
+    ...(protocol === 'rediss:' ? ['--tls'] : []),
+    ...(username === '' ? [] : ['--user', username]),
+    ...(password === '' ? [] : ['--askpass']),
+  ].join(' ');
+}
+
+/** Whether Redis writes snapshots by itself; false if it refuses to say. */
+async function writesSnapshots({ redis }: Store): Promise<boolean> {
+  // Name and value.
+  const found = (await redis.config('GET', 'save').catch(() => [])) as string[];
+  return (found[1] ?? '') !== '';
+}

@@ -1,0 +1,97 @@
+import type { Mappings } from '../../es/mappings.ts';
+import { failpoint } from '../../lib/failpoint.ts';
+import { sinceDriftMs, writeDrift } from '../../store/indexing/drift.ts';
+import { readGenerations } from '../../store/indexing/generations.ts';
+import { requestRepairs } from '../../store/indexing/repair.ts';
+import { compareBuckets } from '../audit/compare-buckets.ts';
+import { repairDifferences } from '../audit/repair-differences.ts';
+import { findExternalWrites, type IndexDeps } from './external-writes.ts';
+import { type Holder, runUnderLease } from './lease.ts';
+
+/*
+ * Anti-entropy detects changes to the search index that no consumer has made, and requests repairs. Each check has two
+ * parts:
+ *
+ * 1. Find external writes since the last check (`external-writes.ts`).
+ * 2. Compare counts and checksums of all documents with Redis, by bucket (`src/maintenance/audit/compare-buckets.ts`). The audit
+ *    then finds the plans that differ, in buckets that differ or were changing in two consecutive checks.
+ *
+ * Only the search consumer that holds the lease checks. It does not correct plans itself: a repair makes a plan
+ * pending, and a consumer claims it and writes it again. On SIGKILL the lease expires, and another process
+ * continues from the last stored position.
+ */
+const maxTickMs = 5_000;
+/** Buckets that are audited because they are always changing: an audit reads all their documents. */
+const maxChanging = 16;
+/** Maximum time until a failed check is repeated. */
+const maxRetryMs = 30_000;
+
+/** Dependencies of anti-entropy. */
+interface AntiEntropyDeps extends IndexDeps, Holder {
+  readonly mappings: Mappings;
+  /** Interval of checks. */
+  readonly antiEntropyMs: number;
+}
+
+/** Runs until the signal is aborted. */
+export function runAntiEntropy(deps: AntiEntropyDeps, signal: AbortSignal): Promise<void> {
+  const { store, mappings, antiEntropyMs } = deps;
+  const changing = new Set<number>();
+  const rounds = { lease: 'antiEntropy', everyMs: Math.min(antiEntropyMs / 2, maxTickMs) };
+  // A failed check stores no time, but has taken as much of Elasticsearch as others.
+  let nextMs = 0;
+  return runUnderLease(deps, rounds, signal, async () => {
+    if (performance.now() < nextMs) return;
+    if ((await failpoint('antiEntropy.due', () => sinceDriftMs(store))) < antiEntropyMs) return;
+    const index = (await failpoint('antiEntropy.live', () => readGenerations(store)))?.live;
+    // In a generation of another version, count and checksums of the documents may differ.
+    if (index === undefined || !(await failpoint('antiEntropy.mapping', () => mappings.of(index))).own)
+      return;
+    nextMs = performance.now() + Math.min(antiEntropyMs, maxRetryMs);
+    await compareIndex(deps, index, changing, signal);
+  });
+}
+
+/**
+ * Checks once whether the live index matches Redis, requests repairs of all differences, and stores the result. Throws
+ * if an engine fails; repairs that were requested before that remain requested.
+ *
+ * @param changing buckets that could not be compared; kept from check to check
+ * @param signal ends the check early
+ */
+async function compareIndex(
+  deps: IndexDeps,
+  index: string,
+  changing: Set<number>,
+  signal: AbortSignal,
+): Promise<void> {
+  const { store, logger } = deps;
+  const { plans: affected, ...external } = await findExternalWrites(deps, index, signal);
+  const sums = await compareBuckets(deps, index);
+  const compared = sums?.live === index ? sums : undefined;
+  const found = {
+    ...external,
+    ...(compared !== undefined && { buckets: compared.differing.length }),
+    plans: affected.size,
+  };
+  const suspects = [
+    ...(compared?.differing ?? []),
+    ...[...(compared?.changing ?? [])].filter((bucket) => changing.has(bucket)).slice(0, maxChanging),
+  ];
+  if (compared !== undefined) {
+    changing.clear();
+    for (const bucket of compared.changing) changing.add(bucket);
+  }
+  const repair = async (plans: readonly string[]) => {
+    found.plans += plans.length;
+    found.repairs += await failpoint('antiEntropy', () => requestRepairs(store, plans));
+  };
+  if (suspects.length > 0) {
+    await failpoint('antiEntropy.compare', () =>
+      repairDifferences(deps, { index, buckets: suspects, signal }, repair),
+    );
+  }
+  await failpoint('antiEntropy.note', () => writeDrift(store, found));
+  if (found.plans > 0) logger.warn({ index, ...found }, 'index drift found');
+  else logger.debug({ index, ...found }, 'index checked');
+}

@@ -1,0 +1,29 @@
+import { dropGeneration } from '../../es/alias.ts';
+import type { Indices } from '../../es/indices.ts';
+import { failpoint } from '../../lib/failpoint.ts';
+import { readGenerations } from '../../store/indexing/generations.ts';
+import { readRebuild } from '../../store/indexing/rebuild.ts';
+import type { IndexDeps } from './external-writes.ts';
+
+/** Minimum age of a generation of which Redis knows no rebuild: somebody may be about to give it the alias. */
+const minAgeMs = 60_000;
+
+/**
+ * Removes generations that nobody uses: a rebuild has ended, and its controller died before it could remove one.
+ *
+ * @param indices listed before this call, so that Redis knows by now what each of them is for
+ */
+export async function dropLeftovers({ store, search, logger }: IndexDeps, indices: Indices): Promise<void> {
+  const { names } = search;
+  for (const [index, { hasAlias, createdMs }] of indices) {
+    if (hasAlias || !names.isGeneration(index)) continue;
+    const id = index.slice(`${names.plans}-`.length);
+    const rebuild = await failpoint('rebuild.read', () => readRebuild(store, id));
+    if (rebuild?.runs ?? Date.now() - createdMs < minAgeMs) continue;
+    // Afterwards, because the rebuild may just have finished.
+    const used = await failpoint('rebuild.generations', () => readGenerations(store));
+    if (used === undefined || used.live === index || used.next === index) continue;
+    await failpoint('rebuild.drop', () => dropGeneration(search, index));
+    logger.info({ index }, 'removed leftover generation');
+  }
+}

@@ -1,0 +1,73 @@
+import { untilNext } from '../../lib/delay.ts';
+import type { Logger } from '../../lib/log.ts';
+import { WorkGate } from '../../lib/work-gate.ts';
+import { ForeignStoreError, type StoreIdentity } from './store-identity.ts';
+
+/*
+ * Stops the work of a process while Redis and Elasticsearch belong to different stores.
+ *
+ *   closed ── they belong to the same store ──► open ── an index belongs to another store ──► closed
+ *
+ * If an engine is unreachable, the last result still applies. `checkIfReachable` also opens the gate if there is no
+ * result yet. Work starts when the gate opens, and its signal is aborted when the gate closes.
+ */
+export class IdentityGate {
+  readonly #identity: StoreIdentity;
+  readonly #logger: Logger;
+  readonly #gate = new WorkGate();
+  #refusal: string | undefined;
+
+  constructor(identity: StoreIdentity, logger: Logger) {
+    this.#identity = identity;
+    this.#logger = logger;
+  }
+
+  /** Why the process refuses to work; undefined if it does not. */
+  get refusal(): string | undefined {
+    return this.#refusal;
+  }
+
+  /** Calls `StoreIdentity.check`, and opens or closes the gate. */
+  async check(creates = false): Promise<string | undefined> {
+    try {
+      const id = await this.#identity.check(creates);
+      if (this.#refusal !== undefined) this.#logger.info({ store: id }, 'store identity matches again');
+      this.#refusal = undefined;
+      this.#gate.set(true);
+      return id;
+    } catch (error) {
+      if (error instanceof ForeignStoreError) this.#refuse(error.message);
+      throw error;
+    }
+  }
+
+  /** Like `check`, for processes that also work without Elasticsearch. Throws only `ForeignStoreError`. */
+  async checkIfReachable(): Promise<void> {
+    try {
+      await this.check();
+    } catch (error) {
+      if (error instanceof ForeignStoreError) throw error;
+      // The parts that use an engine report its failures.
+      if (this.#refusal === undefined) this.#gate.set(true);
+    }
+  }
+
+  /** Checks until the signal is aborted. If Redis loses its data, nothing becomes searchable until the next check. */
+  async run(everyMs: number, signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      await this.checkIfReachable().catch(() => {});
+      await untilNext(everyMs, signal);
+    }
+  }
+
+  /** Runs `work` while the gate is open, until `signal` is aborted. `work` must end when its own signal is aborted. */
+  runWhileOpen(signal: AbortSignal, work: (signal: AbortSignal) => Promise<unknown>): Promise<void> {
+    return this.#gate.runWhileOpen(signal, work);
+  }
+
+  #refuse(reason: string): void {
+    if (reason !== this.#refusal) this.#logger.error({ reason }, 'store identity mismatch, not ready');
+    this.#refusal = reason;
+    this.#gate.set(false);
+  }
+}

@@ -1,0 +1,90 @@
+import type { Search } from '../../es/client.ts';
+import { type Indices, listForeign, listIndices } from '../../es/indices.ts';
+import { describeNewer, storeFormat } from '../../format.ts';
+import { failpoint } from '../../lib/failpoint.ts';
+import type { Store } from '../../store/connection.ts';
+import { hasIdentity, identifyStore, readStoreId } from '../../store/identity.ts';
+import { upgradeStore } from '../../store/upgrade.ts';
+
+/** Redis and Elasticsearch belong to different stores. An operator must correct this, or their data would be mixed. */
+export class ForeignStoreError extends Error {
+  override readonly name = 'ForeignStoreError';
+}
+
+/** Throws `ForeignStoreError` if an index belongs to another store than `id`, or has a newer format. */
+export function requireOwn(store: Store, indices: Indices, id: string | undefined): void {
+  for (const [index, { format = 0 }] of indices) {
+    if (format > storeFormat) throw new ForeignStoreError(describeNewer(`The index ${index}`, format));
+  }
+  const [foreign] = listForeign(indices, id);
+  if (foreign === undefined) return;
+  const [index, owner] = foreign;
+  const { scope, state } = store.names;
+  const which =
+    id === undefined
+      ? `This Redis is empty, but Elasticsearch has the index ${index} of the store ${owner}.`
+      : `This Redis has the store ${id}, but Elasticsearch has the index ${index} of the store ${owner}.`;
+  const loss =
+    id === undefined
+      ? ` If the data of Redis is lost for good, run: redis-cli HSETNX '${state}' store ${owner}`
+      : '';
+  throw new ForeignStoreError(
+    `${which} Correct REDIS_URL or ELASTICSEARCH_URLS, or use a NAME_PREFIX other than ${scope}.${loss}`,
+  );
+}
+
+/**
+ * How long a result holds while Redis keeps its id. Each list of the indices costs Elasticsearch about 5 ms of CPU, and
+ * the index reconciler notices sooner if they belong to another store.
+ */
+const listEveryMs = 20_000;
+
+/*
+ * Checks that Redis and Elasticsearch belong to the same store. Redis has the store id in `state`, each index in
+ * `_meta`.
+ *
+ * - Both have the same id: the normal case.
+ * - Neither has an id: the store is new. A consumer creates the id, and then the indices.
+ * - The ids differ: every process refuses to work.
+ * - Only the indices have an id: this Redis has lost its data, or is the wrong one. A process that has seen matching
+ *   ids before knows that the data is lost, and restores the id. A process that has just started refuses to work. So an
+ *   operator is needed only if all processes stop at the same time.
+ */
+export class StoreIdentity {
+  readonly #store: Store;
+  readonly #search: Search;
+  #id: string | undefined;
+  /** When the indices were last found to have this id. */
+  #matchedMs = Number.NEGATIVE_INFINITY;
+
+  constructor(store: Store, search: Search) {
+    this.#store = store;
+    this.#search = search;
+  }
+
+  /**
+   * Returns the id of the store. For a new store, creates the id if `creates`, otherwise returns undefined. Throws
+   * `ForeignStoreError`, and the error of an unreachable engine.
+   */
+  async check(creates = false): Promise<string | undefined> {
+    const isRecent = performance.now() - this.#matchedMs < listEveryMs;
+    if (isRecent && (await hasIdentity(this.#store, this.#id))) return this.#id;
+    const format = await upgradeStore(this.#store);
+    if (format > storeFormat) throw new ForeignStoreError(describeNewer('The store in Redis', format));
+    // Read Redis last, because it gets the id before any index.
+    const indices = await failpoint('identity.list', () => listIndices(this.#search));
+    this.#id = await failpoint('identity.read', () => this.#resolveId(indices, creates));
+    if (this.#id !== undefined) this.#matchedMs = performance.now();
+    return this.#id;
+  }
+
+  async #resolveId(indices: Indices, creates: boolean): Promise<string | undefined> {
+    const found = await readStoreId(this.#store);
+    const id = found ?? this.#id;
+    requireOwn(this.#store, indices, id);
+    if (found !== undefined || (id === undefined && !creates)) return found;
+    const stored = await identifyStore(this.#store, id ?? crypto.randomUUID());
+    if (id !== undefined) this.#store.logger.error({ store: id }, 'redis came back empty, store id restored');
+    return stored;
+  }
+}

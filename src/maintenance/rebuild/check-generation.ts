@@ -1,0 +1,31 @@
+import { failpoint } from '../../lib/failpoint.ts';
+import { noteRound, type Rebuild } from '../../store/indexing/rebuild.ts';
+import { requestWrites } from '../../store/indexing/repair.ts';
+import { compareBuckets } from '../audit/compare-buckets.ts';
+import { repairDifferences } from '../audit/repair-differences.ts';
+import type { RunStepsDeps } from './rebuild-steps.ts';
+
+/** Maximum number of audits that may find differences. Later repairs would not succeed either. */
+const maxRounds = 5;
+
+/**
+ * Compares count and checksum of each bucket in the next generation with Redis. Audits the buckets that differ or are
+ * changing, or all if many plans are pending, and requests a repair of every plan that differs. Returns whether there
+ * were no differences, or `never` after too many audits with differences.
+ */
+export async function isClean(
+  { store, search, logger }: RunStepsDeps,
+  { id, generation: index }: Rebuild,
+  signal: AbortSignal,
+): Promise<boolean | 'never'> {
+  const repair = (plans: readonly string[]) => failpoint('rebuild.repair', () => requestWrites(store, plans));
+  const found = await failpoint('rebuild.audit', async () => {
+    const sums = await compareBuckets({ store, search }, index);
+    const buckets = sums && [...sums.differing, ...sums.changing];
+    if (buckets?.length === 0) return undefined;
+    return repairDifferences({ store, search }, { index, signal, ...(buckets && { buckets }) }, repair);
+  });
+  if (found === undefined) return true;
+  logger.warn({ rebuild: id, ...found }, 'rebuild audit found a difference');
+  return (await failpoint('rebuild.round', () => noteRound(store, id))) > maxRounds ? 'never' : false;
+}

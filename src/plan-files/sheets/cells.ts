@@ -1,0 +1,108 @@
+import type { components } from '../../routes/generated/types.ts';
+import { american, type Notation } from './notation.ts';
+
+/** Whether a cell states that a value does not apply. */
+export const saysNothing = (text: string): boolean =>
+  /^(?:|(?:per (?:person|group) )?not applicable|n\/?a|none|[-\u2013\u2014])$/i.test(text);
+
+/** Reads whether a service is covered. */
+export function readCovered(text: string): boolean | undefined {
+  if (/^(?:yes|y|x|true|covered)$/i.test(text)) return true;
+  return /^(?:no|n|false|not covered)$/i.test(text) ? false : undefined;
+}
+
+/** Spaces and apostrophes that separate thousands: `1 000`. */
+const gaps = /(?<=\d)[ \u00A0\u2009\u202F'\u2019](?=\d{3}(?!\d))/g;
+
+/**
+ * Reads a number as people and spreadsheets write it: `1250`, `1,250.00`, `1.250,00`, `0,25`. `1,250` and `1.250` follow
+ * the notation. Returns undefined for a text that is no number, or could be either of two.
+ */
+export function readNumber(text: string, { thousands }: Notation = american): number | undefined {
+  const number = text.replaceAll(gaps, '');
+  if (/^\d+(?:\.\d+)?(?:e[+-]?\d+)?$/i.test(number) && (thousands === 'nothing' || !isEither(number)))
+    return Number(number);
+  if (isEither(number)) {
+    return thousands !== undefined && number.includes(thousands)
+      ? Number(number.replace(thousands, ''))
+      : undefined;
+  }
+  if (/^[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$/.test(number)) return Number(number.replaceAll(',', ''));
+  if (/^[1-9]\d{0,2}(?:\.\d{3})+(?:,\d+)?$/.test(number))
+    return Number(number.replaceAll('.', '').replace(',', '.'));
+  return /^\d+,\d+$/.test(number) ? Number(number.replace(',', '.')) : undefined;
+}
+
+/** Whether the sign before the last three digits could separate thousands or decimals. */
+export const isEither = (number: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(number);
+
+/** Writes a number so that `readNumber` reads it: not `1.250`, but `1.2500`. */
+export const writeNumber = (number: number): string => String(number).replace(/\.\d{3}$/, '$&0');
+
+/** Reads an amount of dollars, perhaps with whom it is for: `$2,000`, `$12000 per group`. */
+export function readAmount(text: string, notation?: Notation): number | undefined {
+  const [, amount = ''] = /^\$?\s*(\d.*?)(?: per (?:person|group))?$/i.exec(text) ?? [];
+  return readNumber(amount, notation);
+}
+
+const months = [
+  ...['january', 'february', 'march', 'april', 'may', 'june', 'july', 'august', 'september', 'october'],
+  ...['november', 'december'],
+];
+
+/**
+ * Reads `2026-01-31`, `1/31/2026`, `31.1.2026`, `31-Jan-26` or `January 31, 2026`, perhaps followed by a time, as
+ * yyyy-MM-dd. Returns undefined for a day that does not exist, and for `1/4/2026` if the notation does not decide.
+ */
+export function readDay(text: string, { order }: Notation = american): string | undefined {
+  const day = text.replace(/[ T]\d{1,2}:[\d:.]+(?: ?[AP]M|Z)?$/i, '');
+  const [, year, month, date] = /^(\d{4})[-/](\d{1,2})[-/](\d{1,2})$/.exec(day) ?? [];
+  if (year !== undefined) return toDay(year, month, date);
+  const european = /^(\d{1,2})\.(\d{1,2})\.(\d{4}|\d\d)$/.exec(day);
+  if (european !== null) return toDay(european[3], european[2], european[1]);
+  const named =
+    /^(?<date>\d{1,2})[ -]?(?<month>[a-z]{3,9})\.?[ -](?<year>\d{4}|\d\d)$/i.exec(day) ??
+    /^(?<month>[a-z]{3,9})\.?[ -](?<date>\d{1,2}),? ?-?(?<year>\d{4}|\d\d)$/i.exec(day);
+  if (named?.groups !== undefined) {
+    const { year: end, month: name = '', date: start } = named.groups;
+    const number = months.findIndex((each) => each.startsWith(name.toLowerCase())) + 1;
+    return toDay(end, String(number), start);
+  }
+  const [, one, other, end] = /^(\d{1,2})[/-](\d{1,2})[/-](\d{4}|(?<=\/)\d\d)$/.exec(day) ?? [];
+  if (one === other || Number(other) > 12) return toDay(end, one, other);
+  if (Number(one) > 12) return toDay(end, other, one);
+  if (order === undefined) return undefined;
+  return order === 'day first' ? toDay(end, other, one) : toDay(end, one, other);
+}
+
+function toDay(year = '', month = '', date = ''): string | undefined {
+  const day = `${year.padStart(4, '20')}-${month.padStart(2, '0')}-${date.padStart(2, '0')}`;
+  // A day that does not exist, such as February 30, becomes another one.
+  const parsed = new Date(`${day}T00:00:00Z`);
+  return Number.isNaN(parsed.getTime()) || !parsed.toISOString().startsWith(day) ? undefined : day;
+}
+
+/** Reads the FIPS code of a county, of which a spreadsheet removes the zero in front. */
+export const readCounty = (text: string): string | undefined =>
+  /^\d{4,5}$/.test(text) ? text.padStart(5, '0') : undefined;
+
+/** Reads the address of a document. */
+export function readAddress(text: string): string | undefined {
+  return /^https?:\/\/[^\s/]+\S*$/i.test(text) && URL.canParse(text) ? text : undefined;
+}
+
+export type Limit = NonNullable<components['schemas']['Benefit']['limit']>;
+
+/** Reads how much of a service is covered: `35.0` and `Visit(s) per Year`. */
+export function readLimit(quantity: string, unit: string, notation?: Notation): Limit | undefined {
+  const number = readNumber(quantity, notation);
+  const [, each, period] = /^(\S.*?) per (\S.*)$/i.exec(unit) ?? [];
+  if (number === undefined || each === undefined || period === undefined) return undefined;
+  const singular = each.toLowerCase().replace(/\(s\)$|s$/, '');
+  return { quantity: number, unit: singular, period: period.toLowerCase() };
+}
+
+/** Writes a limit as `readLimit` reads it: `35 visits per year`. */
+export function writeLimit({ quantity, unit, period }: Limit): string {
+  return `${writeNumber(quantity)} ${unit}${quantity === 1 ? '' : 's'} per ${period}`;
+}

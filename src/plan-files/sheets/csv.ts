@@ -1,0 +1,55 @@
+import { CsvError, type Options, parse } from 'csv-parse';
+import { ExplainedError } from '../../lib/explained-error.ts';
+import { readChunks, requireUtf8, toUtf8 } from './decode.ts';
+
+/** Without `record_delimiter`, the first line end of a file would have to be that of all others. */
+const csvFormat = {
+  relax_column_count: true,
+  // A name may contain an inch sign.
+  relax_quotes: true,
+  record_delimiter: ['\r\n', '\n', '\r'],
+} satisfies Options;
+
+/**
+ * Parses the records of a CSV file.
+ *
+ * @throws {ExplainedError} while they are read, if the file is not in UTF-8 or has a quote without its end
+ */
+export async function* parseCsv(file: Blob, delimiter: string): AsyncGenerator<string[], void, undefined> {
+  let records: string[][] = [];
+  const parser = parse({ ...csvFormat, delimiter });
+  parser.on('data', (record: string[]) => records.push(record));
+  const ended = new Promise<void>((resolve, reject) => parser.on('end', resolve).on('error', reject));
+  const write = (text: string) => new Promise<unknown>((resolve) => parser.write(text, resolve));
+  try {
+    for await (const text of requireUtf8(toUtf8(readChunks(file)))) {
+      await Promise.race([write(text), ended]);
+      yield* records;
+      records = [];
+    }
+    parser.end();
+    await ended;
+    yield* records;
+  } catch (error) {
+    if (!(error instanceof CsvError)) throw error;
+    throw new ExplainedError(
+      `The table cannot be read: ${error.message}. Save it again as CSV in a spreadsheet.`,
+      { cause: error },
+    );
+  }
+}
+
+/**
+ * Whether the import removes the first character. A spreadsheet would run a text that begins with one of these, or keep
+ * the apostrophe of `'=` for itself.
+ */
+export const isProtected = (cell: string): boolean => /^'+[=+\-@\t\r]/.test(cell);
+
+/** Writes a row so that a spreadsheet takes every text as text. */
+export function toCsv(cells: readonly string[]): string {
+  const written = cells.map((cell) => {
+    const text = isProtected(`'${cell}`) ? `'${cell}` : cell;
+    return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  });
+  return `${written.join(',')}\r\n`;
+}

@@ -1,0 +1,138 @@
+import writeExcelFile from 'write-excel-file/universal';
+import { ExplainedError } from '../../lib/explained-error.ts';
+import type { Plan } from '../../plan/make.ts';
+import { toCsv } from '../sheets/csv.ts';
+import { knownColumns, requiredColumns, sortLike } from './columns.ts';
+import { type Cells, toFormerRows, toRows, toText } from './plan-rows.ts';
+import { premiumColumns, toPremiumRows } from './premium-table.ts';
+import { toTablePlan } from './table-plan.ts';
+
+/** A plan, and the revision that the table will be a copy of. */
+export interface PlanAtRevision {
+  readonly plan: Plan;
+  readonly revision?: number | undefined;
+}
+
+const maxXlsxRows = 1_048_576;
+
+/** One of the two tables of an export. */
+interface Sheet {
+  readonly name: string;
+  readonly toRows: (plan: Plan, revision?: number) => readonly Cells[];
+  /** Those of all plans. */
+  readonly columns: Set<string>;
+  /** Every column that there may be, in the order of the header. */
+  readonly order: readonly string[];
+  rows: number;
+}
+
+/** Reads plans whose columns were added, each time from the beginning. */
+type ReadPlansAgain = () => AsyncIterable<PlanAtRevision> | Iterable<PlanAtRevision>;
+
+/**
+ * Tables of plans as an import reads them: one with a row for each benefit, and one with a row for each rating area.
+ * Columns are added first and plans written later, so only xlsx keeps the table in memory.
+ */
+export class PlanTable {
+  readonly #plans: Sheet = {
+    ...{ name: 'Plans', toRows, columns: new Set(requiredColumns), order: knownColumns, rows: 0 },
+  };
+  readonly #premiums: Sheet = {
+    ...{ name: 'Premiums', toRows: toPremiumRows, columns: new Set(), order: premiumColumns, rows: 0 },
+  };
+  #org: string | undefined;
+
+  /** Adds the columns of a plan. Returns why it does not fit into a table; undefined if it does. */
+  add({ plan, revision }: PlanAtRevision): string | undefined {
+    this.#org ??= plan._org;
+    if (plan._org !== this.#org)
+      return `it belongs to ${plan._org}. Export each organisation to a file of its own`;
+    const loss = findLoss(plan);
+    if (loss !== undefined) return loss;
+    for (const sheet of [this.#plans, this.#premiums]) {
+      const rows = sheet.toRows(plan, revision);
+      for (const name of rows.flatMap(Object.keys)) sheet.columns.add(name);
+      sheet.rows += rows.length;
+    }
+    return undefined;
+  }
+
+  get hasPremiums(): boolean {
+    return this.#premiums.rows > 0;
+  }
+
+  /** Returns an xlsx file with a sheet for each table. */
+  async toWorkbook(readPlans: ReadPlansAgain): Promise<Blob> {
+    const sheets = [this.#plans, ...(this.hasPremiums ? [this.#premiums] : [])];
+    if (sheets.some(({ rows }) => rows >= maxXlsxRows))
+      throw new ExplainedError(
+        `An xlsx file has at most ${maxXlsxRows} rows. Export fewer plans, or a .csv file.`,
+      );
+    const written = sheets.map(async ({ name, columns, order, toRows }) => {
+      const header = sortLike(order, columns);
+      const data = [header.map((column) => toXlsxCell(column))];
+      for await (const { plan, revision } of readPlans()) {
+        for (const row of toRows(plan, revision)) data.push(header.map((column) => toXlsxCell(row[column])));
+      }
+      return { data, sheet: name, stickyRowsCount: 1 };
+    });
+    return await writeExcelFile(await Promise.all(written)).toBlob();
+  }
+
+  /** Yields one of the tables as CSV. */
+  async *toCsv(table: 'plans' | 'premiums', readPlans: ReadPlansAgain): AsyncGenerator<string> {
+    const { columns, order, toRows } = table === 'plans' ? this.#plans : this.#premiums;
+    const header = sortLike(order, columns);
+    // Without the mark, Excel reads UTF-8 as another encoding.
+    yield `\uFEFF${toCsv(header)}`;
+    for await (const { plan, revision } of readPlans()) {
+      const rows = toRows(plan, revision).map((row) => toCsv(header.map((name) => toText(row[name]))));
+      yield rows.join('');
+    }
+  }
+}
+
+/**
+ * Returns a cell that is text, never a formula. XML lacks some characters: xlsx writes them as `_x000D_`. So is a text
+ * that is the name of a member of every object, because write-excel-file looks texts up in one.
+ */
+function toXlsxCell(value: string | number | undefined) {
+  if (typeof value !== 'string') return value;
+  const text = value.replace(/(?![\n\t])[\p{Cc}\p{Cn}\uFFFD]|_(?=x[\da-f]{4}_)/giu, toCodes);
+  return { value: text in {} ? toCodes(text) : text, type: String };
+}
+
+function toCodes(text: string): string {
+  return text.replace(/[\s\S]/g, (unit) => {
+    return `_x${unit.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}_`;
+  });
+}
+
+/**
+ * Returns why an import of these rows would not give the plan again; undefined if it would. A `text` that does not say
+ * what the price is may change.
+ */
+function findLoss({ premiums, ...plan }: Plan): string | undefined {
+  const unreadable: string[] = [];
+  const rows = toFormerRows(plan).map((row) => ({ ...row, place: { file: '', row: 1 } }));
+  const read = toTablePlan(rows, plan._org, ({ column }) => unreadable.push(column));
+  return read === undefined ? `it has no ${unreadable[0]}` : findChange(plan, read);
+}
+
+/** Describes the first difference between two values. */
+function findChange(from: unknown, to: unknown, path = ''): string | undefined {
+  if (!isObject(from) || !isObject(to)) {
+    return from === to ? undefined : `${path} would be ${JSON.stringify(to)?.slice(0, 80) ?? 'lost'}`;
+  }
+  for (const name of new Set([...Object.keys(from), ...Object.keys(to)])) {
+    const isPriceText =
+      name === 'text' && path.startsWith('/benefits/') && ('copay' in to || 'coinsurance' in to);
+    const change = isPriceText ? undefined : findChange(from[name], to[name], `${path}/${name}`);
+    if (change !== undefined) return change;
+  }
+  return undefined;
+}
+
+function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null;
+}

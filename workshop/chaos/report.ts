@@ -1,0 +1,124 @@
+import { table } from '../../local/print.ts';
+import { everyMs } from './client.ts';
+import { describe } from './faults.ts';
+import type { Findings } from './judge.ts';
+import { type OrganisationReport, type Report, searchableWithinMs } from './run.ts';
+import type { PlannedFault } from './schedule.ts';
+
+/** Maximum time from first sending a write to its answer: far longer than any fault. */
+const answeredWithinMs = 60_000;
+/** Maximum number of findings that are printed for one check. */
+const maxPrinted = 20;
+
+export function scheduleTable(schedule: readonly PlannedFault[]): string {
+  const rows = schedule.map((fault) => [
+    formatTime(fault.atMs),
+    formatDuration(fault.forMs),
+    describe(fault),
+  ]);
+  return table([['at', 'for', 'fault'], ...rows]);
+}
+
+/** Returns the findings of all checks. A clean run has none. */
+function listFindings({ findings, organisations, idleAfterMs }: Report): Findings {
+  return new Map([
+    ...findings,
+    ['organisations that waited too long', organisations.flatMap(listExcessiveWaits)],
+    ['pending for ever', idleAfterMs === undefined ? 1 : 0],
+  ]);
+}
+
+function listExcessiveWaits(organisation: OrganisationReport): string[] {
+  const { org, searchableAfterMs } = organisation;
+  const maxWaitMs = findMaxWait(organisation);
+  const late = `not everything was searchable ${formatDuration(searchableWithinMs)} after the last fault`;
+  return [
+    ...(maxWaitMs > answeredWithinMs
+      ? [`${org}: a write was answered after ${formatDuration(maxWaitMs)}`]
+      : []),
+    ...(searchableAfterMs === undefined ? [`${org}: ${late}`] : []),
+  ];
+}
+
+const findMaxWait = ({ clients }: OrganisationReport) =>
+  Math.max(...clients.map(({ maxWaitMs }) => maxWaitMs));
+const toCount = (found: readonly string[] | number) => (typeof found === 'number' ? found : found.length);
+
+/** Whether the run found no errors. */
+export function isClean(report: Report): boolean {
+  return listFindings(report)
+    .values()
+    .every((found) => toCount(found) === 0);
+}
+
+export function reportText(report: Report): string {
+  const { faults, outages, unanswered, idleAfterMs, organisations } = report;
+  const clients = organisations.flatMap((organisation) => organisation.clients);
+  const kinds = Map.groupBy(faults, ({ kind }) => kind);
+  const findings = [...listFindings(report)];
+  const missing = [...unanswered].map(([reason, times]) => `${times} × ${reason}`).join(', ');
+  return [
+    `${clients.length} clients, at most ${(clients.length * 1_000) / everyMs} writes a second`,
+    table([
+      ['at', 'for', 'ready after', 'fault'],
+      ...faults.map((fault) => [
+        formatTime(fault.fromMs),
+        formatDuration(fault.untilMs - fault.fromMs),
+        formatDuration(fault.readyMs - fault.untilMs),
+        describe(fault),
+      ]),
+    ]),
+    table([['faults', faults.length], ...[...kinds].map(([kind, all]) => [kind, all.length])]),
+    table([
+      ['longest time without a write', 'at', 'cause'],
+      ...outages.map(({ forMs, atMs, cause }) => [formatDuration(forMs), formatTime(atMs), cause]),
+    ]),
+    table([
+      [
+        ...['organisation', 'clients', 'writes acknowledged', 'largest plan', 'longest wait for an answer'],
+        'from the last fault to searchable',
+      ],
+      ...organisations.map((organisation) => [
+        organisation.org,
+        organisation.clients.length,
+        sum(organisation.clients, ({ acknowledged }) => acknowledged.length),
+        `${(Math.max(...organisation.clients.map(({ largestBytes }) => largestBytes)) / 1_024).toFixed(0)} KiB`,
+        formatDuration(findMaxWait(organisation)),
+        formatOrLate(organisation.searchableAfterMs),
+      ]),
+    ]),
+    table([
+      ['writes acknowledged', sum(clients, ({ acknowledged }) => acknowledged.length)],
+      ['of these, lost when Redis came back empty', report.lostWithRedis],
+      ['writes without an answer that had happened', report.unansweredButDone],
+      ['writes answered as searchable and looked for', sum(clients, ({ verified }) => verified)],
+      ...findings.map(([name, found]) => [name, toCount(found)]),
+      ['from the last fault to nothing pending', formatOrLate(idleAfterMs)],
+    ]),
+    ...(missing === '' ? [] : [`Not answered: ${missing}`]),
+    ...findings.flatMap(([name, found]) =>
+      typeof found === 'number' || found.length === 0
+        ? []
+        : [[`${name}:`, ...found.slice(0, maxPrinted).map((line) => `  ${line}`)].join('\n')],
+    ),
+    isClean(report) ? 'No acknowledged write was lost, and the index matches Redis.' : 'FAILED, see above.',
+  ].join('\n\n');
+}
+
+function sum<Item>(items: readonly Item[], count: (item: Item) => number): number {
+  return items.reduce((total, item) => total + count(item), 0);
+}
+
+/** Minutes and seconds, such as `1:07.2`. */
+function formatTime(ms: number): string {
+  const tenths = Math.round(ms / 100);
+  return `${Math.floor(tenths / 600)}:${((tenths % 600) / 10).toFixed(1).padStart(4, '0')}`;
+}
+
+function formatDuration(ms: number): string {
+  return ms === 0 ? '' : `${(ms / 1_000).toFixed(1)} s`;
+}
+
+function formatOrLate(ms: number | undefined): string {
+  return ms === undefined ? 'too late' : formatDuration(ms);
+}

@@ -1,0 +1,109 @@
+import type { Api } from '../../local/api.ts';
+import type { Control } from '../../local/control.ts';
+import type { Endpoints } from '../../local/endpoints.ts';
+import type { Environment, Instance } from '../../local/instance.ts';
+import type { Print } from '../../local/print.ts';
+import { defaultTokenRequest, fetchToken, type TokenRequest } from '../../local/token.ts';
+import { untilIdle } from '../journal/pipeline.ts';
+import { Client } from './client.ts';
+import { type InjectedFault, injectFaults } from './inject-faults.ts';
+import { type Group, judge, type Verdict } from './judge.ts';
+import type { Network } from './network.ts';
+import { organisations } from './organisations.ts';
+import { findOutages, type Outage } from './outages.ts';
+import { keepReplica } from './replica.ts';
+import type { PlannedFault } from './schedule.ts';
+import { untilSearchable } from './searchable.ts';
+
+/** Far longer than the longest backoff plus the slowest start of an engine. */
+export const searchableWithinMs = 180_000;
+
+/** The instance must be up, and its roles must use the proxies of the network. */
+interface RunDeps {
+  readonly instance: Instance;
+  readonly env: Environment;
+  readonly control: Control;
+  readonly endpoints: Endpoints;
+  readonly network: Network;
+  readonly seed: number;
+  readonly lengthMs: number;
+  readonly schedule: readonly PlannedFault[];
+  readonly print: Print;
+}
+
+/** The results of a run. */
+export interface Report extends Verdict {
+  readonly faults: readonly InjectedFault[];
+  readonly outages: readonly Outage[];
+  /** Number of requests without an answer, by status or name of the error. */
+  readonly unanswered: ReadonlyMap<string, number>;
+  /** From the last fault or write until nothing was pending; undefined if that took too long. */
+  readonly idleAfterMs: number | undefined;
+  readonly organisations: readonly OrganisationReport[];
+}
+
+/** The results of one organisation. */
+export interface OrganisationReport {
+  readonly org: string;
+  readonly clients: readonly Client[];
+  /** From the last fault or write until everything was searchable; undefined if that took too long. */
+  readonly searchableAfterMs: number | undefined;
+}
+
+/**
+ * Writes for `lengthMs` while it injects the faults of the schedule, waits until nothing is pending, and checks all
+ * data. Rejects when a part does not recover.
+ */
+export async function runChaos(deps: RunDeps): Promise<Report> {
+  const { instance, env, endpoints, network, seed, lengthMs, schedule, print } = deps;
+  const toApi = async (request: Partial<TokenRequest>): Promise<Api> => {
+    const token = await fetchToken(instance, env, { ...defaultTokenRequest, ...request });
+    return { url: endpoints.apiUrl, token };
+  };
+  const admin = await toApi({ scope: 'plans:admin' });
+  const acknowledgedMs: number[] = [];
+  const unanswered = new Map<string, number>();
+  const groups: Group[] = [];
+  let number = 0;
+  for (const organisation of organisations) {
+    const api = await toApi({ org: organisation.org, subject: organisation.org });
+    const newClient = () =>
+      new Client({
+        ...{ number: number++, seed, organisation },
+        apis: network.apiUrls.map((url) => ({ url, token: api.token })),
+        onAcknowledged: () => acknowledgedMs.push(nowMs()),
+        onUnanswered: (reason) => unanswered.set(reason, (unanswered.get(reason) ?? 0) + 1),
+      });
+    const clients = Array.from({ length: organisation.clients }, newClient);
+    groups.push({ organisation, api, clients, readReplica: keepReplica(api) });
+  }
+
+  const beganMs = performance.now();
+  const nowMs = () => performance.now() - beganMs;
+  const writing = AbortSignal.timeout(lengthMs);
+  const written = groups.map(async ({ clients }) => {
+    await Promise.all(clients.map((client) => client.run(writing)));
+    return nowMs();
+  });
+  const onFault = (text: string) => print(`${(nowMs() / 1_000).toFixed(1).padStart(7)} s  ${text}`);
+  const faults = await injectFaults({ ...deps, nowMs, onFault }, schedule);
+  const overMs = Math.max(lengthMs, ...faults.map(({ untilMs }) => untilMs));
+  const reports = groups.map(async ({ organisation, api, clients }, i): Promise<OrganisationReport> => {
+    const fromMs = Math.max(overMs, (await written[i]) ?? 0);
+    const plans = clients.flatMap((client) => client.plans);
+    const isSearchable = await untilSearchable(api, plans, searchableWithinMs);
+    return { org: organisation.org, clients, searchableAfterMs: isSearchable ? nowMs() - fromMs : undefined };
+  });
+  await Promise.all(written);
+
+  print('Waiting until nothing is pending …');
+  const idle = await untilIdle(admin, searchableWithinMs, print);
+  const idleAfterMs = idle ? nowMs() - overMs : undefined;
+  const reported = await Promise.all(reports);
+  print('Comparing …');
+  return {
+    ...(await judge(endpoints, admin, groups)),
+    ...{ faults, unanswered, idleAfterMs, organisations: reported },
+    outages: findOutages(acknowledgedMs, faults),
+  };
+}

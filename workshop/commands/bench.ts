@@ -1,0 +1,99 @@
+import { benches, earlierNames } from '../../bench/all.ts';
+import type { Bench } from '../../bench/bench.ts';
+import { defineCommand } from '../../cli/commands/command.ts';
+import { CliError } from '../../local/cli-error.ts';
+import { toEndpoints } from '../../local/endpoints.ts';
+import { type Environment, type Instance, openInstance, replicasVariable } from '../../local/instance.ts';
+import { onInterrupt, unlessAborted } from '../../local/interrupt.ts';
+import { seconds } from '../../local/print.ts';
+import { fetchToken } from '../../local/token.ts';
+import { withOwnInstance } from '../own-instance.ts';
+
+export const bench = defineCommand(
+  'bench',
+  'run the benchmarks',
+  {
+    purpose:
+      'Measures the cost of requests, searches, Redis functions, and of a write in the whole system. Each benchmark ' +
+      'gets engines of its own and prints a table. The exit code does not depend on the results. ' +
+      'See docs/performance.md.',
+    usage: '[name…] [--slices N] [--turns N]',
+    operands: [
+      ['[name…]', 'Benchmarks to run. Default: all.'],
+      ...benches.map(({ name, about }) => [name, `${about}.`] as const),
+    ],
+    options: {
+      slices: {
+        default: '9',
+        value: 'N',
+        text: 'Number of measurements of each side where a benchmark compares two.',
+      },
+      turns: {
+        default: '3',
+        value: 'N',
+        text: 'Number of bursts in the benchmark day, and of rounds of the benchmark failover.',
+      },
+    },
+    examples: ['bench', 'bench create --slices 21'],
+  },
+  async ({ values, operands, env }) => {
+    const slices = parseCount('--slices', values.slices);
+    const turns = parseCount('--turns', values.turns);
+    const chosen = new Set(operands.map((name) => earlierNames[name] ?? name));
+    const known = benches.map(({ name }) => name);
+    const unknown = [...chosen].filter((name) => !known.includes(name));
+    if (unknown.length > 0) {
+      throw new CliError(`Unknown benchmark: ${unknown.join(', ')}. Choose from ${known.join(', ')}.`);
+    }
+    const signal = onInterrupt();
+    const begin = performance.now();
+    for (const each of benches.filter(({ name }) => chosen.size === 0 || chosen.has(name))) {
+      const benchEnv = { ...env, [replicasVariable]: each.hasReplicas ? '1' : '' };
+      const own = openInstance('test', benchEnv);
+      const report = await runOnEmptyInstance(each, own, benchEnv, { slices, turns }, signal);
+      console.log(`\n── ${each.name}: ${each.about}\n${report}\n`);
+    }
+    console.log(`Done in ${seconds(performance.now() - begin)}.`);
+    return 0;
+  },
+);
+
+function parseCount(option: string, text: string): number {
+  const count = Number(text);
+  if (!Number.isInteger(count) || count < 1)
+    throw new CliError(`${option} must be a whole number, at least 1.`);
+  return count;
+}
+
+/** Starts the parts that the benchmark needs, with the roles as in production. Returns its report. */
+async function runOnEmptyInstance(
+  { parts, run }: Bench,
+  instance: Instance,
+  env: Environment,
+  choice: { readonly slices: number; readonly turns: number },
+  signal: AbortSignal,
+): Promise<string> {
+  const asInProduction = { ...env, NODE_ENV: 'production', LOG_LEVEL: 'info' };
+  const options = { instance, env: asInProduction, parts, print: console.log, signal };
+  let report = '';
+  await withOwnInstance(options, async (control) => {
+    const { apiUrl, redisUrl, elasticsearchUrls } = toEndpoints(instance, env);
+    const status = await control.status();
+    const processes = ['role', 'engine'].flatMap((kind) =>
+      status.parts.flatMap((part) =>
+        part.kind !== kind || part.pid === null ? [] : [{ name: part.name, pid: part.pid }],
+      ),
+    );
+    await using started = new AsyncDisposableStack();
+    const place = {
+      ...{ ...choice, started, processes },
+      ...{ apiUrl, redisUrl, logFolder: instance.logFolder },
+      elasticsearchUrl: elasticsearchUrls[0] ?? '',
+      token: status.parts.some(({ name }) => name === 'issuer') ? await fetchToken(instance, env) : '',
+      env: control.env,
+    };
+    report = await unlessAborted(signal, run(place));
+    return false;
+  });
+  return report;
+}

@@ -1,0 +1,82 @@
+import { defineCommand } from '../../cli/commands/command.ts';
+import { CliError } from '../../local/cli-error.ts';
+import { nodeCountVariable, openInstance } from '../../local/instance.ts';
+import { onInterrupt } from '../../local/interrupt.ts';
+import { type Chosen, chooseSuites, hasLong } from '../suites/choose.ts';
+import { runLanes, skipped } from '../suites/run-lanes.ts';
+import { summarise } from '../suites/summary.ts';
+import { suites } from '../suites.ts';
+
+export const test = defineCommand(
+  'test',
+  'run the tests',
+  {
+    purpose:
+      'Runs the test suites. Those that need engines use a separate, empty instance, which is removed afterwards. ' +
+      'The last line is `N passed, N failed`. See docs/testing.md.',
+    operands: [
+      [
+        '[suite or file…]',
+        `Names of suites, or test files. Suites: ${suites.map(({ name }) => name).join(', ')}. Default: all but the ` +
+          'long ones.',
+      ],
+    ],
+    options: {
+      all: { text: 'Then run the long tests, too.' },
+      everything: {
+        text: 'As --all, with every long suite and case: otherwise the seed chooses some.',
+      },
+      seed: { value: 'N', text: 'Choose the same cases as the run that printed this seed.' },
+      minutes: { value: 'N', text: 'Start no long tests after this time. They count as skipped.' },
+      name: { value: 'TEXT', text: 'Only run tests whose names contain this text.' },
+    },
+    exitCodes: '1 if anything failed.',
+    examples: [
+      'test',
+      'test --all',
+      'test --everything',
+      'test contract unit',
+      "test test/api/writes.test.ts --name 'a plan'",
+    ],
+  },
+  async ({ values: { all, everything, seed, minutes, name }, operands, env }) => {
+    const startByMs = minutes === undefined ? Number.POSITIVE_INFINITY : toMs(minutes);
+    const chosen = chooseSuites(operands, all || everything, openInstance('test', env).root);
+    const signal = onInterrupt();
+    const caseSeed = seed === undefined ? String(Math.floor(Math.random() * 1e9)) : toSeed(seed);
+    const caseVariables = {
+      PLANBASE_TEST_SEED: caseSeed,
+      ...(everything && { PLANBASE_TEST_EVERYTHING: '1' }),
+    };
+    if (chosen.some(hasLong)) console.log(`Seed of the long tests: ${caseSeed}`);
+    const extra = chosen.filter(({ isExtra }) => isExtra);
+    const isDue = ({ suite: { turn } }: Chosen) =>
+      everything || turn === undefined || turn === Number(caseSeed) % 4;
+    const run = (some: readonly Chosen[], startMs?: number) => {
+      const nodes = some.some(hasLong) ? {} : { [nodeCountVariable]: '1' };
+      const testEnv = { ...env, ...caseVariables, ...nodes };
+      const instance = openInstance('test', testEnv);
+      return runLanes(some, { instance, env: testEnv, signal, name, startByMs: startMs });
+    };
+    // The long tests get an instance without the plans of the others, because audits and rebuilds read all plans.
+    const results = [
+      ...(await run(chosen.filter(({ isExtra }) => !isExtra))),
+      ...(await run(extra.filter(isDue), startByMs)),
+      ...extra.filter((each) => !isDue(each)).map((each) => [each, skipped('left to another seed')] as const),
+    ];
+    console.log(summarise(results, signal.aborted));
+    return signal.aborted || results.some(([, { failed }]) => failed > 0) ? 1 : 0;
+  },
+);
+
+/** Returns a whole number below 2³¹. */
+function toSeed(seed: string): string {
+  if (!/^\d{1,9}$/.test(seed)) throw new CliError(`--seed must be a number of at most 9 digits, not ${seed}`);
+  return seed;
+}
+
+/** Converts minutes from now to a time of `performance.now()`. */
+function toMs(minutes: string): number {
+  if (!/^\d{1,4}$/.test(minutes)) throw new CliError(`--minutes must be a number, not ${minutes}`);
+  return performance.now() + Number(minutes) * 60_000;
+}

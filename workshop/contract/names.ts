@@ -1,0 +1,38 @@
+import { describeCommands } from '../../cli/commands/describe.ts';
+import { settings } from '../../src/config/settings.ts';
+
+/*
+ * `bun workshop/contract/names.ts` prints the names of this version as JSON, for contracts/released.
+ */
+
+/** Names that the programs of users depend on: command lines, configurations, dashboards. */
+export interface Names {
+  /** Commands of ./dev, and commands with each option. */
+  readonly commands: readonly string[];
+  readonly settings: readonly string[];
+  readonly metrics: readonly string[];
+}
+
+/** Returns the names of this version. */
+export async function listNames(): Promise<Names> {
+  const commands = (await describeCommands()).flatMap(({ name, options }) => [
+    name,
+    ...options.map((option) => `${name} --${option}`),
+  ]);
+  const metrics = new Set<string>();
+  const root = new URL('../../', import.meta.url).pathname;
+  for (const file of new Bun.Glob('src/**/*.ts').scanSync({ cwd: root })) {
+    if (file.endsWith('.test.ts')) continue;
+    const text = await Bun.file(`${root}${file}`).text();
+    for (const [, name = ''] of text.matchAll(/'((?:planbase|process)_[a-z_]+)'/g)) metrics.add(name);
+  }
+  return {
+    commands: commands.sort(),
+    settings: Object.values(settings)
+      .map(({ name }) => name)
+      .sort(),
+    metrics: [...metrics].sort(),
+  };
+}
+
+if (import.meta.main) console.log(JSON.stringify(await listNames(), null, 2));

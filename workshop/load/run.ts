@@ -1,0 +1,154 @@
+import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { milliseconds } from '../../load/runner/durations.ts';
+import type { Api } from '../../local/api.ts';
+import { CliError } from '../../local/cli-error.ts';
+import { type Control, connect } from '../../local/control.ts';
+import type { Instance } from '../../local/instance.ts';
+import { unlessAborted } from '../../local/interrupt.ts';
+import { seconds } from '../../local/print.ts';
+import { type Compared, comparePlans } from '../journal/plans.ts';
+import { Acknowledged, deletePlans } from './acknowledged.ts';
+import { type CpuUse, startCpuMeter } from './cpu-meter.ts';
+import { renderPage } from './page.ts';
+import { readPoints } from './points.ts';
+import { Collector } from './series.ts';
+
+const faultyNode = 'es02';
+const maxPrinted = 20;
+const indexedWithinMs = 120_000;
+
+interface LoadRequest {
+  /** Name of the script in load/, without `.ts`. */
+  readonly script: string;
+  readonly api: Api;
+  /** The organisation that owns the plans. */
+  readonly org: string;
+  /** The API of the local instance with a token for `/v1/pipeline`; undefined for another API. */
+  readonly admin: Api | undefined;
+  /** Variables for the script, such as LOAD_RATE. */
+  readonly variables: Readonly<Record<string, string>>;
+  /** Duration of the load. If given, an Elasticsearch node is down for its middle third. */
+  readonly fault: string | undefined;
+  /** Whether to keep the plans after the run. */
+  readonly keep: boolean;
+  /** Path of the report. */
+  readonly report: string;
+}
+
+/**
+ * Runs the script, looks for every acknowledged write in the store and the index, and writes the report. Deletes the
+ * plans, also if it is interrupted. Returns the exit code: 1 if a threshold was missed or an acknowledged write is
+ * missing.
+ */
+export async function runLoad(
+  instance: Instance,
+  request: LoadRequest,
+  signal: AbortSignal,
+): Promise<number> {
+  const { api, org, admin, fault, report } = request;
+  const script = scriptPath(instance, request.script);
+  const points = `${report}.points.json.gz`;
+  mkdirSync(dirname(report), { recursive: true });
+  rmSync(points, { force: true });
+  const control = admin === undefined ? undefined : await connect(instance.name);
+  const acknowledged = new Acknowledged();
+  try {
+    const runner = chooseRunner(instance);
+    console.log(`${runner.name} runs load/${request.script}.ts against ${api.url}.`);
+    const readCpuUse = control && admin && (await startCpuMeter(control, admin));
+    const begin = performance.now();
+    const child = Bun.spawn([...runner.command, '--out', `json=${points}`, script], {
+      env: {
+        ...process.env,
+        PLANBASE_URL: api.url,
+        PLANBASE_TOKEN: api.token,
+        LOAD_ORG: org,
+        ...request.variables,
+      },
+      stdio: ['ignore', 'inherit', 'inherit'],
+      signal,
+    });
+    const faultEnded = control && fault ? injectFault(control, milliseconds(fault), child.exited) : undefined;
+    const code = await child.exited;
+    await faultEnded;
+    if (!existsSync(points)) {
+      signal.throwIfAborted();
+      throw new CliError(`The script failed before it sent any load (exit code ${code}).`);
+    }
+    const collector = new Collector();
+    for await (const point of readPoints(points)) {
+      collector.add(point);
+      acknowledged.add(point);
+    }
+    const cpuUse = readCpuUse && (await unlessAborted(signal, readCpuUse()));
+    const compared = comparePlans(api, org, acknowledged.plans, indexedWithinMs);
+    const findings = await unlessAborted(signal, compared);
+    const verdict = [
+      ...(cpuUse === undefined ? [] : [describeCpu(collector.answered, cpuUse)]),
+      ...describe(findings, acknowledged),
+    ];
+    for (const line of verdict) console.log(line);
+    const facts = [
+      `${runner.name}, ${seconds(performance.now() - begin)}, ${api.url}`,
+      `exit code ${code}${fault === undefined ? '' : `; ${faultyNode} was down for the middle third`}`,
+      ...verdict,
+    ];
+    const page = { title: `Load: ${request.script}`, facts, series: collector.series() };
+    writeFileSync(report, await renderPage(page));
+    console.log(`Report: ${report}`);
+    return code === 0 && findings.store.length + findings.search.length === 0 ? 0 : 1;
+  } finally {
+    control?.close();
+    rmSync(points, { force: true });
+    if (!request.keep && acknowledged.writes > 0) {
+      const deleted = await deletePlans(api, [...acknowledged.plans.keys()]);
+      console.log(`Deleted ${deleted} plans.`);
+    }
+  }
+}
+
+function scriptPath({ root }: Instance, name: string): string {
+  const folder = join(root, 'load');
+  const names = readdirSync(folder)
+    .flatMap((file) => (file.endsWith('.ts') ? file.slice(0, -3) : []))
+    .sort();
+  if (names.includes(name)) return join(folder, `${name}.ts`);
+  throw new CliError(`Unknown load script: ${name}. Choose from ${names.join(', ')}.`);
+}
+
+function chooseRunner({ root }: Instance): { readonly name: string; readonly command: readonly string[] } {
+  const k6 = Bun.which('k6');
+  if (k6 !== null) return { name: 'k6', command: [k6, 'run', '--no-usage-report'] };
+  const own = join(root, 'load', 'runner', 'main.ts');
+  return { name: 'The built-in runner', command: [process.execPath, own] };
+}
+
+/** Stops the node for the middle third of the time. Resolves when it is ready again. */
+async function injectFault(control: Control, durationMs: number, ended: Promise<unknown>) {
+  const isRunningAfterAThird = () =>
+    Promise.race([Bun.sleep(durationMs / 3).then(() => true), ended.then(() => false)]);
+  if (!(await isRunningAfterAThird())) return;
+  await control.stop(faultyNode);
+  console.log(`Stopped ${faultyNode}.`);
+  await isRunningAfterAThird();
+  await control.start(faultyNode);
+  console.log(`Started ${faultyNode} again.`);
+}
+
+function describeCpu(answered: number, { planbase, all }: CpuUse): string {
+  const rate = (cpuSeconds: number) => `${(answered / cpuSeconds).toFixed(0)} a second and vCPU`;
+  return (
+    `${answered} requests took ${seconds(planbase * 1_000)} of CPU in Planbase, ${rate(planbase)}; ` +
+    `with all engines ${seconds(all * 1_000)}, ${rate(all)}.`
+  );
+}
+
+function describe({ store, search }: Compared, { plans, writes }: Acknowledged): string[] {
+  const all = [...store, ...search];
+  return [
+    `${writes} writes of ${plans.size} plans were acknowledged: ${store.length} differ in the store, ${search.length} in the index.`,
+    ...all.slice(0, maxPrinted).map((finding) => `  ${finding}`),
+    ...(all.length > maxPrinted ? [`  and ${all.length - maxPrinted} more`] : []),
+  ];
+}

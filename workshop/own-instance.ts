@@ -1,0 +1,30 @@
+import type { Control } from '../local/control.ts';
+import { InstanceInUseError, type StartOptions, startInstance } from '../local/start.ts';
+import { stopInstance } from '../local/stop.ts';
+import { keepLogs } from './reports.ts';
+
+/**
+ * Runs `work` on an instance that is started for it without data, and removed afterwards. Keeps its logs if `work` fails
+ * or resolves with true.
+ */
+export async function withOwnInstance(
+  options: Omit<StartOptions, 'purge' | 'engines'>,
+  work: (control: Control) => Promise<boolean>,
+): Promise<void> {
+  const { instance, print } = options;
+  let isOwn = true;
+  let isOfInterest = true;
+  try {
+    const { control } = await startInstance({ ...options, purge: true, engines: 'packages' });
+    isOfInterest = await work(control);
+  } catch (error) {
+    isOwn = !(error instanceof InstanceInUseError);
+    throw error;
+  } finally {
+    if (isOwn) {
+      await stopInstance(instance, false, print);
+      if (isOfInterest) keepLogs(instance, print);
+      await stopInstance(instance, true, print);
+    }
+  }
+}

@@ -1,0 +1,131 @@
+import { containers } from './tools/containers.ts';
+import { engines } from './tools/engines.ts';
+import { jsonSchemaSuite } from './tools/json-schema-suite.ts';
+import { oasdiff } from './tools/oasdiff.ts';
+import { openapiGenerator } from './tools/openapi-generator.ts';
+import { python } from './tools/python.ts';
+import type { Tool } from './tools/tool.ts';
+
+/**
+ * Decides when a suite runs. Suites of one lane run one after the other.
+ *
+ * 1. `engines`: may stop the engines of the instance, or need them without other plans.
+ * 2. `instance` and `stacks`, at the same time: both take equally long.
+ * 3. `alone`: nothing else runs.
+ *
+ * Suites of the lane `background` run during 1 and 2, because they do not depend on Elasticsearch and RabbitMQ.
+ */
+export type Lane = 'engines' | 'instance' | 'stacks' | 'background' | 'alone';
+
+/** One group of checks of ./dev test. */
+export interface Suite {
+  readonly name: string;
+  /** A command counts as one check. `tests` are folders of test files, whose tests are counted one by one. */
+  readonly runs: { readonly command: readonly string[] } | { readonly tests: readonly string[] };
+  /** How long it should take on two cores. A longer run is reported, and stopped only after several times as long. */
+  readonly budgetS: number;
+  /** Whether it runs against the test instance, whose addresses are in the environment. */
+  readonly needsEngines: boolean;
+  readonly lane: Lane;
+  /** Whether it runs only when it is named or with `--all`. Single long files are named `*.long.test.ts`. */
+  readonly long?: boolean;
+  /** Of the suites with a turn, a run with `--all` takes those whose turn it is by its seed; `--everything` takes all. */
+  readonly turn?: 0 | 1 | 2 | 3;
+  /** Further programs that it needs. A missing one is installed from the Debian package with its name. */
+  readonly programs?: readonly string[];
+  /** Further tools that are not npm packages; installed before it runs, outside of its budget. */
+  readonly tools?: readonly Tool[];
+}
+
+type More = Partial<Pick<Suite, 'lane' | 'long' | 'turn' | 'programs' | 'tools'>>;
+
+const command = (name: string, budgetS: number, words: readonly string[], more: More = {}): Suite => {
+  return { name, runs: { command: words }, budgetS, needsEngines: false, lane: 'background', ...more };
+};
+
+const tests = (name: string, budgetS: number, folders: readonly string[], more: More = {}): Suite => {
+  return { name, runs: { tests: folders }, budgetS, needsEngines: false, lane: 'background', ...more };
+};
+
+/** A suite with its tests in `test/<name>` that uses the engines of the test instance. */
+const onEngines = (name: string, budgetS: number, more: More = {}): Suite => {
+  return { name, runs: { tests: [`test/${name}`] }, budgetS, needsEngines: true, lane: 'engines', ...more };
+};
+
+/** The suites in the order in which they run. */
+export const suites: readonly Suite[] = [
+  command('format+lint', 30, ['node_modules/.bin/biome', 'check', '--error-on-warnings', '.']),
+  command('types', 30, ['npm', 'run', '--silent', 'types']),
+  command('arrows', 30, [
+    // Run on Bun: it requires a newer Node than the rest of the project.
+    ...['bun', '--bun', 'node_modules/.bin/depcruise', '--config', '.dependency-cruiser.cjs'],
+    ...['src', 'generator', 'local', 'cli', 'workshop', 'model', 'load'],
+  ]),
+  command('generated', 30, ['bun', 'generator/main.ts', 'generate', '--check']),
+  tests('contract', 60, ['test/contract'], { tools: [oasdiff] }),
+  tests('unit', 120, ['src', 'generator', 'local', 'cli', 'workshop', 'load'], { tools: [jsonSchemaSuite] }),
+  tests('model', 240, ['model'], { long: true }),
+  // It starts its own Redis, which is installed with the other engines.
+  onEngines('store', 60, { lane: 'background' }),
+  // It needs an index without other plans.
+  onEngines('main-job', 20),
+  onEngines('engine-faults', 240, { long: true }),
+  onEngines('search', 60, { lane: 'stacks' }),
+  onEngines('crash-points', 400, { lane: 'stacks', long: true }),
+  onEngines('self-repair', 60, { lane: 'stacks' }),
+  onEngines('rebuild', 60, { lane: 'stacks' }),
+  onEngines('audit', 60, { lane: 'instance' }),
+  onEngines('messages', 60, { lane: 'instance' }),
+  onEngines('identity', 120, { lane: 'stacks' }),
+  onEngines('operations', 120, { lane: 'stacks', long: true }),
+  onEngines('durability', 90, { lane: 'instance' }),
+  onEngines('upgrade', 60, { lane: 'stacks' }),
+  onEngines('projections', 60, { lane: 'instance' }),
+  onEngines('api', 60, { lane: 'instance', programs: ['nginx'] }),
+  onEngines('observability', 60, { lane: 'instance' }),
+  // Its API processes use their own Redis servers and the instance's issuer.
+  onEngines('cache', 60, { lane: 'background' }),
+  // As `cache`.
+  onEngines('properties', 60, { lane: 'background' }),
+  onEngines('extremes', 120, { lane: 'instance' }),
+  onEngines('docs', 60, { lane: 'instance', programs: ['chromium'] }),
+  onEngines('explorer', 60, { lane: 'instance', programs: ['chromium'], long: true }),
+  onEngines('clients', 60, { lane: 'instance', programs: ['jq', 'python3'] }),
+  {
+    ...onEngines('released-clients', 240, {
+      lane: 'instance',
+      tools: [python, openapiGenerator],
+      long: true,
+    }),
+    runs: { tests: ['contracts/released'] },
+  },
+  onEngines('pacts', 60, { lane: 'instance' }),
+  onEngines('load', 60, { lane: 'instance' }),
+  onEngines('fuzz', 240, { lane: 'alone', tools: [python], long: true, turn: 1 }),
+  onEngines('evolution', 120, { lane: 'alone', long: true, turn: 2 }),
+  // As `cache`.
+  onEngines('bulk-load', 240, { lane: 'background', long: true }),
+  onEngines('fairness', 240, { lane: 'alone', long: true, turn: 1 }),
+  // It starts its own instance, whose roles reach the engines through proxies that can be cut.
+  command('chaos', 300, ['bun', 'cli/main.ts', 'chaos', '--minutes', '3', '--empty-redis'], {
+    tools: [engines],
+    lane: 'alone',
+    long: true,
+    turn: 0,
+  }),
+  // The same for a Redis with replicas.
+  command('failover', 300, ['bun', 'cli/main.ts', 'chaos', '--minutes', '2', '--replicas'], {
+    tools: [engines],
+    lane: 'alone',
+    long: true,
+    turn: 0,
+  }),
+  tests('package', 240, ['test/package'], { tools: [engines], lane: 'alone', long: true, turn: 2 }),
+  // It runs its own Docker Engine, whose images have the same Elasticsearch as the instances.
+  tests('containers', 400, ['test/containers'], {
+    tools: [engines, containers, python],
+    lane: 'alone',
+    long: true,
+    turn: 3,
+  }),
+];

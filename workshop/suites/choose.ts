@@ -1,0 +1,65 @@
+import { Glob } from 'bun';
+import { CliError } from '../../local/cli-error.ts';
+import { type Suite, suites } from '../suites.ts';
+
+/** A suite and the files to run. */
+export interface Chosen {
+  readonly suite: Suite;
+  /** Test files, relative to the project; empty for a suite that is a command. */
+  readonly files: readonly string[];
+  /** Whether it runs only because of `--all`. */
+  readonly isExtra: boolean;
+}
+
+/**
+ * Chooses suites by operands, which are names of suites or test files. Without operands, chooses all suites without
+ * their long files; with `all`, long suites and long files follow. Throws a CliError for an unknown operand.
+ *
+ * @param root folder of the project
+ */
+export function chooseSuites(operands: readonly string[], all: boolean, root: string): Chosen[] {
+  if (operands.length === 0) {
+    const choose = (isExtra: boolean) =>
+      suites
+        .map((suite) => {
+          const isChosen = (file: string) => (suite.long === true || isLong(file)) === isExtra;
+          return { suite, files: listFiles(suite, root).filter(isChosen), isExtra };
+        })
+        .filter(({ suite, files }) =>
+          'command' in suite.runs ? (suite.long === true) === isExtra : files.length > 0,
+        );
+    return all ? [...choose(false), ...choose(true)] : choose(false);
+  }
+  const wanted = operands.map((operand) => operand.replace(/^\.\//, '').replace(/:\d+$/, ''));
+  const chosen = suites
+    .map((suite) => {
+      const files = listFiles(suite, root);
+      return {
+        suite,
+        files: wanted.includes(suite.name) ? files : files.filter((file) => wanted.includes(file)),
+        isExtra: false,
+      };
+    })
+    .filter(({ suite, files }) => wanted.includes(suite.name) || files.length > 0);
+  const known = new Set(chosen.flatMap(({ suite, files }) => [suite.name, ...files]));
+  const unknown = wanted.filter((operand) => !known.has(operand));
+  if (unknown.length > 0) {
+    const names = suites.map((suite) => suite.name).join(', ');
+    throw new CliError(`${unknown.join(', ')} is neither a suite nor a test file. Suites: ${names}.`);
+  }
+  return chosen;
+}
+
+const isLong = (file: string): boolean => file.endsWith('.long.test.ts');
+
+/** Whether a suite or one of its files runs only with `--all` or by name. */
+export function hasLong({ suite, files }: Chosen): boolean {
+  return suite.long === true || files.some(isLong);
+}
+
+function listFiles({ runs }: Suite, root: string): string[] {
+  if ('command' in runs) return [];
+  return runs.tests.flatMap((folder) =>
+    [...new Glob(`${folder}/**/*.test.ts`).scanSync({ cwd: root })].sort(),
+  );
+}

@@ -1,0 +1,139 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { CliError } from '../../local/cli-error.ts';
+import { installPrograms } from '../../local/install.ts';
+import type { Environment, Instance } from '../../local/instance.ts';
+import { seconds } from '../../local/print.ts';
+import { withOwnInstance } from '../own-instance.ts';
+import { reportFolder } from '../reports.ts';
+import type { Lane } from '../suites.ts';
+import type { Chosen } from './choose.ts';
+import { runSuite, type SuiteResult, type SuiteSurroundings, suiteFailure } from './run-suite.ts';
+
+/**
+ * Anti-entropy runs once an hour, so that the instance does not repair an index that a test has corrupted before the
+ * test has checked it: tests that need anti-entropy start it themselves. Leases are short, so that another process soon
+ * takes over from one that died. The index has several shards, as a large one may have.
+ */
+const settings = { ANTI_ENTROPY_MS: '3600000', LEASE_MS: '1000', INDEX_SHARDS: '3' };
+
+type Result = readonly [Chosen, SuiteResult];
+
+interface TestRun {
+  /** The test instance, which is started if a suite needs it. */
+  readonly instance: Instance;
+  readonly env: Environment;
+  readonly signal: AbortSignal;
+  /** Only tests whose names contain this. */
+  readonly name: string | undefined;
+  /** Suites start before this time of `performance.now()`; later ones are skipped. Default: no limit. */
+  readonly startByMs?: number | undefined;
+}
+
+/** Runs suites in their lanes (see `Lane`); resolves with their results in the order in which they ended. */
+export async function runLanes(chosen: readonly Chosen[], testRun: TestRun): Promise<readonly Result[]> {
+  const { env, signal, startByMs = Number.POSITIVE_INFINITY } = testRun;
+  if (signal.aborted) return [];
+  if (performance.now() > startByMs) return chosen.map((each) => [each, notStarted]);
+  const results: Result[] = [];
+  const runLane = async (lane: Lane, needsEngines: boolean, suiteEnv: Environment) => {
+    for (const each of chosen) {
+      if (each.suite.lane !== lane || each.suite.needsEngines !== needsEngines) continue;
+      if (signal.aborted) return;
+      if (performance.now() > startByMs) {
+        results.push([each, notStarted]);
+        continue;
+      }
+      // Otherwise, the output of several suites would mix.
+      const isPrintedLater =
+        (lane === 'background' || lane === 'stacks') && chosen.some(({ suite }) => suite.lane !== lane);
+      results.push([each, await runPrinted(each, { ...testRun, env: suiteEnv }, isPrintedLater)]);
+    }
+  };
+
+  const runsBackground = runLane('background', false, env);
+  const needInstance = chosen.filter(({ suite }) => suite.needsEngines);
+  if (needInstance.length > 0) {
+    const begin = performance.now();
+    console.log('\n── starting the test instance');
+    const { instance } = testRun;
+    // With this NODE_ENV, a response that violates the contract is an error.
+    const options = { instance, env: { ...settings, ...env, NODE_ENV: 'test' }, print: console.log, signal };
+    await withOwnInstance(options, async (control) => {
+      console.log(`── the test instance is ready: ${seconds(performance.now() - begin)}`);
+      const instanceEnv = { ...env, ...control.env, PLANBASE_INSTANCE: 'test' };
+      const run = (lane: Lane) => runLane(lane, true, instanceEnv);
+      await Promise.all([
+        run('engines').then(() => Promise.all([run('instance'), run('stacks')])),
+        run('background'),
+        runsBackground,
+      ]);
+      await run('alone');
+      return results.some(([{ suite }, { failed }]) => suite.needsEngines && failed > 0);
+    }).catch((error: unknown) => {
+      if (!(error instanceof CliError)) throw error;
+      console.error(error.message);
+      const left = needInstance.filter((each) => !results.some(([done]) => done === each));
+      results.push(...left.map((each) => [each, notRun('the test instance did not start or stop')] as const));
+    });
+  }
+  await runsBackground;
+  await runLane('alone', false, env);
+  return results;
+}
+
+async function runPrinted(
+  chosen: Chosen,
+  { instance, env, signal, name }: TestRun,
+  isPrintedLater: boolean,
+): Promise<SuiteResult> {
+  const { name: title } = chosen.suite;
+  const folder = reportFolder(instance);
+  const output = isPrintedLater ? join(folder, `${title}.log`) : undefined;
+  if (output === undefined) console.log(`\n── ${title}`);
+  const result = await runWithTools(
+    chosen,
+    { root: instance.root, folder, env, signal, name, output },
+    instance,
+  );
+  if (output !== undefined && existsSync(output)) {
+    console.log(`\n── ${title}\n${readFileSync(output, 'utf8')}`);
+  }
+  console.log(`── ${title}: ${outcome(result)}`);
+  return result;
+}
+
+export const skipped = (reason: string): SuiteResult => {
+  return { passed: 0, failed: 0, skipped: 1, failures: [], tests: [], tookMs: 0, reason };
+};
+
+const notStarted = skipped('not started: the time of --minutes is over');
+
+const notRun = (reason: string): SuiteResult => ({ ...suiteFailure(reason), tookMs: 0 });
+
+/** Installs the tools of the suite, then runs it. */
+async function runWithTools(
+  chosen: Chosen,
+  surroundings: SuiteSurroundings,
+  instance: Instance,
+): Promise<SuiteResult> {
+  const { env, signal } = surroundings;
+  const { suite } = chosen;
+  const found: Record<string, string> = {};
+  try {
+    await installPrograms(suite.programs ?? [], console.log);
+    for (const tool of suite.tools ?? []) {
+      Object.assign(found, await tool.provide({ instance, signal, print: (text) => console.log(text) }));
+    }
+  } catch (error) {
+    if (!(error instanceof CliError) && !signal.aborted) throw error;
+    console.error(error instanceof Error ? error.message : error);
+    return notRun('what it needs is not installed');
+  }
+  return runSuite(chosen, { ...surroundings, env: { ...env, ...found } });
+}
+
+function outcome({ passed, failed, skipped, reason }: SuiteResult): string {
+  const counts = [`${passed} passed`, `${failed} failed`, ...(skipped > 0 ? [`${skipped} skipped`] : [])];
+  return `${counts.join(', ')}${reason === undefined ? '' : ` (${reason})`}`;
+}

@@ -1,0 +1,99 @@
+import { closeSync, openSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { untilAborted } from '../../local/interrupt.ts';
+import { seconds } from '../../local/print.ts';
+import { identify } from '../../local/proc/identity.ts';
+import { stopSession } from '../../local/proc/stop-session.ts';
+import type { Chosen } from './choose.ts';
+import { type Report, readJunit } from './junit.ts';
+
+export interface SuiteResult extends Report {
+  readonly tookMs: number;
+  /** Why the suite failed, if the counts do not show it. */
+  readonly reason: string | undefined;
+}
+
+export interface SuiteSurroundings {
+  /** Folder of the project. */
+  readonly root: string;
+  /** Folder for reports. */
+  readonly folder: string;
+  readonly env: Readonly<Record<string, string | undefined>>;
+  /** Stops the suite, which then counts as failed. */
+  readonly signal: AbortSignal;
+  /** Only tests whose names contain this text. */
+  readonly name?: string | undefined;
+  /** File for the output of the suite. Default: the output of this process. */
+  readonly output?: string | undefined;
+}
+
+const killGraceMs = 1_000;
+/** A suite that takes this many times its budget hangs: no machine is that slow. */
+const hangsAfterBudgets = 10;
+
+/** Runs one suite. Resolves when all its processes have ended. */
+export async function runSuite(chosen: Chosen, surroundings: SuiteSurroundings): Promise<SuiteResult> {
+  const { root, folder, env, signal } = surroundings;
+  const { suite } = chosen;
+  const begin = performance.now();
+  const report = join(folder, `${suite.name}.junit.xml`);
+  rmSync(report, { force: true });
+  const [program = '', ...args] = makeCommand(chosen, report, surroundings.name);
+  const output = surroundings.output === undefined ? 'inherit' : openSync(surroundings.output, 'w');
+  // End the suite with this process, because the next run may use the same instance.
+  const command = ['setpriv', '--pdeathsig', 'KILL', '--', program === 'bun' ? process.execPath : program];
+  const child = Bun.spawn([...command, ...args], {
+    cwd: root,
+    env: { ...env },
+    stdio: ['ignore', output, output],
+    detached: true,
+  });
+  if (typeof output === 'number') closeSync(output);
+  const leader = identify(child.pid);
+  const limitMs = suite.budgetS * 1_000 * hangsAfterBudgets;
+  /** Why the suite must be stopped; undefined if it has ended by itself. */
+  const stopped = await Promise.race([
+    child.exited.then(() => undefined),
+    Bun.sleep(limitMs).then(() => `no end after ${seconds(limitMs)}`),
+    untilAborted(signal).then(() => 'interrupted'),
+  ]);
+  if (leader !== undefined) await stopSession(leader, stopped === undefined ? 0 : killGraceMs);
+  await child.exited;
+
+  const tookMs = performance.now() - begin;
+  if (stopped !== undefined) return { ...suiteFailure(stopped), tookMs };
+  const code = child.exitCode ?? child.signalCode ?? 'unknown';
+  const outcome = 'command' in suite.runs ? commandOutcome(code) : await testsOutcome(code, report);
+  return { ...outcome, tookMs };
+}
+
+function makeCommand({ suite, files }: Chosen, report: string, name: string | undefined): readonly string[] {
+  if ('command' in suite.runs) return suite.runs.command;
+  // Only to name a test that hangs, before the suite is stopped: slowness must not fail a test.
+  const timeout = ['--timeout', `${(suite.budgetS * 1_000 * hangsAfterBudgets) / 2}`];
+  const reporting = ['--reporter=junit', `--reporter-outfile=${report}`];
+  const filter = name === undefined ? [] : ['-t', RegExp.escape(name)];
+  return ['bun', 'test', ...files.map((file) => `./${file}`), ...filter, ...timeout, ...reporting];
+}
+
+type Outcome = Omit<SuiteResult, 'tookMs'>;
+
+/** Returns the outcome of a suite that failed as a whole. */
+export const suiteFailure = (reason: string): Outcome => {
+  return { passed: 0, failed: 1, skipped: 0, failures: [], tests: [], reason };
+};
+
+function commandOutcome(code: number | string): Outcome {
+  if (code !== 0) return suiteFailure(`exit code ${code}`);
+  return { passed: 1, failed: 0, skipped: 0, failures: [], tests: [], reason: undefined };
+}
+
+async function testsOutcome(code: number | string, path: string): Promise<Outcome> {
+  const file = Bun.file(path);
+  const report = (await file.exists()) ? readJunit(await file.text()) : undefined;
+  if (report === undefined) return suiteFailure(`no report, exit code ${code}`);
+  if (report.passed + report.failed === 0) return { ...report, failed: 1, reason: 'no test ran' };
+  // The report lacks errors outside of tests.
+  if (code !== 0 && report.failed === 0) return { ...report, failed: 1, reason: `exit code ${code}` };
+  return { ...report, reason: undefined };
+}
