@@ -117,7 +117,8 @@ async function runSteady(place: Place, redis: Redis, { writes, searches }: Rates
   const finding = writes > maxFindingWrites ? 0 : writes;
   await repeat(finding, findingMs, async () => void foundMs.push(await timeUntilFound(place)));
   return {
-    ...{ 'writes/s': writes, 'searches/s': searches },
+    'writes/s': writes,
+    'searches/s': searches,
     ...toRows(place, cpuUs, tookMs),
     'Redis commands/s': (commands * 1_000) / tookMs,
     '201 to searchable, p50 ms': quantile(searchableMs, 0.5),

@@ -7,8 +7,22 @@ export const federal = { plans: 22_059, benefits: 66 } as const;
 
 /** States with the beginning of their counties' FIPS codes. */
 const states = [
-  ...['AL 01', 'AZ 04', 'FL 12', 'GA 13', 'IN 18', 'LA 22', 'MO 29', 'NC 37', 'OH 39', 'SC 45', 'TN 47'],
-  ...['TX 48', 'UT 49', 'WI 55', 'WV 54', 'WY 56'],
+  'AL 01',
+  'AZ 04',
+  'FL 12',
+  'GA 13',
+  'IN 18',
+  'LA 22',
+  'MO 29',
+  'NC 37',
+  'OH 39',
+  'SC 45',
+  'TN 47',
+  'TX 48',
+  'UT 49',
+  'WI 55',
+  'WV 54',
+  'WY 56',
 ];
 /** Rating areas of a state, and counties of each. */
 const areas = 20;
@@ -21,22 +35,40 @@ const types = ['HMO', 'PPO', 'EPO', 'POS'];
 const groups = ['', ' - Adult', ' - Child'];
 const services = [
   'Primary Care Visit to Treat an Injury or Illness',
-  ...['Specialist Visit', 'Emergency Room Services', 'Urgent Care Centers or Facilities', 'Generic Drugs'],
-  ...['Preferred Brand Drugs', 'Specialty Drugs', 'Laboratory Outpatient and Professional Services'],
-  ...['X-rays and Diagnostic Imaging', 'Imaging (CT/PET Scans, MRIs)', 'Acupuncture', 'Chiropractic Care'],
-  ...['Hearing Aids', 'Home Health Care Services', 'Hospice Services', 'Durable Medical Equipment'],
-  ...['Infertility Treatment', 'Prenatal and Postnatal Care', 'Skilled Nursing Facility', 'Dialysis'],
-  ...['Mental/Behavioral Health Outpatient Services', 'Outpatient Rehabilitation Services'],
+  'Specialist Visit',
+  'Emergency Room Services',
+  'Urgent Care Centers or Facilities',
+  'Generic Drugs',
+  'Preferred Brand Drugs',
+  'Specialty Drugs',
+  'Laboratory Outpatient and Professional Services',
+  'X-rays and Diagnostic Imaging',
+  'Imaging (CT/PET Scans, MRIs)',
+  'Acupuncture',
+  'Chiropractic Care',
+  'Hearing Aids',
+  'Home Health Care Services',
+  'Hospice Services',
+  'Durable Medical Equipment',
+  'Infertility Treatment',
+  'Prenatal and Postnatal Care',
+  'Skilled Nursing Facility',
+  'Dialysis',
+  'Mental/Behavioral Health Outpatient Services',
+  'Outpatient Rehabilitation Services',
 ];
 /** Copay and coinsurance, spelled as in the public files. */
 const prices = [
-  ...['$30.00,Not Applicable', '$45.00,Not Applicable', '$500.00 Copay after deductible,Not Applicable'],
-  ...[
-    'Not Applicable,40.00% Coinsurance after deductible',
-    'Not Applicable,25.00% Coinsurance after deductible',
-  ],
-  ...['No Charge,No Charge', '$0.00,0.00%', '$250.00 Copay per Day after deductible,Not Applicable'],
-  ...['No Charge after deductible,No Charge after deductible', '$10.00,0.00%'],
+  '$30.00,Not Applicable',
+  '$45.00,Not Applicable',
+  '$500.00 Copay after deductible,Not Applicable',
+  'Not Applicable,40.00% Coinsurance after deductible',
+  'Not Applicable,25.00% Coinsurance after deductible',
+  'No Charge,No Charge',
+  '$0.00,0.00%',
+  '$250.00 Copay per Day after deductible,Not Applicable',
+  'No Charge after deductible,No Charge after deductible',
+  '$10.00,0.00%',
 ];
 
 const planColumns =
@@ -80,10 +112,23 @@ function* planRows(): Generator<string> {
     const metal = pick(metals, plan >> 1);
     const { state, issuer, standardId } = identify(plan);
     yield [
-      ...['2026', state, issuer, `Insurer ${issuer}`, 'Individual', standardId, `${state}S001`],
-      ...[pick(types, plan >> 2), metal],
-      ...['1/1/2026', '12/31/2026', toId(plan), `Plan ${plan} ${metal}`, 'Yes', 'Yes'],
-      ...[`$${(plan % 19) * 500}`, `$${4_000 + (plan % 13) * 500} per person\n`],
+      '2026',
+      state,
+      issuer,
+      `Insurer ${issuer}`,
+      'Individual',
+      standardId,
+      `${state}S001`,
+      pick(types, plan >> 2),
+      metal,
+      '1/1/2026',
+      '12/31/2026',
+      toId(plan),
+      `Plan ${plan} ${metal}`,
+      'Yes',
+      'Yes',
+      `$${(plan % 19) * 500}`,
+      `$${4_000 + (plan % 13) * 500} per person\n`,
     ].join(',');
   }
 }

@@ -75,7 +75,9 @@ export async function measureImport(
   await untilProjected(redis);
   const usage = importer.resourceUsage();
   return [
-    ...([imported, searchable, since('in the history')] as const),
+    imported,
+    searchable,
+    since('in the history'),
     ['importer, CPU', Number(usage?.cpuTime.total) / 1e6, 's'],
     ...readCpu().map((us, i): Fact => [`${processes[i]?.name}, CPU`, (us - (before[i] ?? 0)) / 1e6, 's']),
     ['importer, most memory', (usage?.maxRSS ?? 0) / 1_048_576, 'MiB'],

@@ -28,12 +28,16 @@ export async function measureRunning(place: Place): Promise<string> {
   const searched = { ...find, path: '/planbase-plans/_search' };
   const requests = await compare(place, [
     {
-      ...{ name: 'cached GET, against Bun.serve', connections: 32, polls: true },
+      name: 'cached GET, against Bun.serve',
+      connections: 32,
+      polls: true,
       subject: { url: apiUrl, pids: pidsOf('api'), request: read },
       baseline: { url: bare.url, pids: [bare.pid], request: read },
     },
     {
-      ...{ name: 'search with two joins, against the same sent directly', connections: 8, polls: false },
+      name: 'search with two joins, against the same sent directly',
+      connections: 8,
+      polls: false,
       subject: { url: apiUrl, pids: [...pidsOf('api'), ...pidsOf('es')], request: find },
       baseline: { url: elasticsearchUrl, pids: pidsOf('es'), request: searched },
     },

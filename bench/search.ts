@@ -24,11 +24,14 @@ export const searchBench: Bench = {
 
     const pids = processes.flatMap(({ name, pid }) => (name.startsWith('es') ? [pid] : []));
     const toContender = (url: string, path: string, body: unknown) => ({
-      ...{ url, pids },
+      url,
+      pids,
       request: { ...request, path, body: JSON.stringify(body), status: 200 },
     });
     const comparisons = queries.map(({ title, body }) => ({
-      ...{ name: title, connections, polls: false },
+      name: title,
+      connections,
+      polls: false,
       subject: toContender(apiUrl, '/v1/search', body),
       baseline: toContender(elasticsearchUrl, '/planbase-plans/_search', body),
     }));

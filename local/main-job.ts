@@ -53,7 +53,9 @@ export async function runMainJob({ elasticsearchUrl, ...target }: MainJobDeps) {
       ? `The plan is in several indices, because of another installation or a rebuild: ${indices.join(', ')}.`
       : `See ${program} status and ${program} audit.`;
   const rows = found.map(({ title, ofPlan, expected, others }) => [
-    ...[title, ofPlan.hits, expected],
+    title,
+    ofPlan.hits,
+    expected,
     others === 0 ? '' : `and ${others} of other plans`,
   ]);
   const notes = [

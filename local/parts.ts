@@ -52,7 +52,9 @@ export function makeParts(instance: Instance, endpoints: Endpoints): Part[] {
 function issuerPart({ name, ports, root }: Instance): Part {
   const metadata = `http://127.0.0.1:${ports.issuer}/.well-known/openid-configuration`;
   return {
-    ...{ name: 'issuer', kind: 'issuer', ports: ['issuer'] },
+    name: 'issuer',
+    kind: 'issuer',
+    ports: ['issuer'],
     command: [process.execPath, join(root, 'local', 'issuer.ts'), name],
     readyWithinMs: 20_000,
     stopWithinMs: 5_000,
@@ -70,7 +72,11 @@ function rolePart(
   const role = name.replace(/-\d$/, '');
   const command = [process.execPath, join(instance.root, 'src', 'main.ts'), role];
   return {
-    ...{ name, kind: 'role', needs, ports: [portName], ...(spare && { spare }) },
+    name,
+    kind: 'role',
+    needs,
+    ports: [portName],
+    ...(spare && { spare }),
     command: role.endsWith('-consumer') ? withLowPriority(command) : command,
     env: {
       ...endpointVariables(endpoints),

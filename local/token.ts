@@ -106,7 +106,10 @@ function tryReadAccess(token: string, env: Environment) {
       ?.find(({ issuer }) => issuer === payload.iss);
     const orgClaim = env['AUTH_ORG_CLAIM'] || 'org';
     return readAccess(payload, {
-      ...{ orgClaim, orgs: new Map(), grants: new Map(), addsPermissions: false },
+      orgClaim,
+      orgs: new Map(),
+      grants: new Map(),
+      addsPermissions: false,
       ...described,
     });
   } catch {

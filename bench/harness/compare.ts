@@ -47,10 +47,14 @@ export async function compare(place: Place, comparisons: readonly Comparison[]):
       median(slices.map((slice) => slice[part])).toFixed(digits);
     rows.push([
       comparison.name,
-      ...[middle(subject, 'cpuUs', 1), middle(baseline, 'cpuUs', 1), median(ratios).toFixed(2)],
+      middle(subject, 'cpuUs', 1),
+      middle(baseline, 'cpuUs', 1),
+      median(ratios).toFixed(2),
       `${Math.min(...ratios).toFixed(2)} to ${Math.max(...ratios).toFixed(2)}`,
-      ...[middle(subject, 'perS', 0), middle(baseline, 'perS', 0)],
-      ...[middle(subject, 'p99Ms', 2), middle(baseline, 'p99Ms', 2)],
+      middle(subject, 'perS', 0),
+      middle(baseline, 'perS', 0),
+      middle(subject, 'p99Ms', 2),
+      middle(baseline, 'p99Ms', 2),
     ]);
   }
   const columns = ['CPU µs', 'baseline', 'ratio', '', 'requests/s', 'baseline', 'p99 ms', 'baseline'];

@@ -13,8 +13,16 @@ import { up } from './up.ts';
 
 /** The commands for users, in the order of the help. */
 const userCommands: readonly Command[] = [
-  ...[up, down, status, ...partCommands, token, importPlans, exportPlans, devConsole],
-  ...[...oneShots, env],
+  up,
+  down,
+  status,
+  ...partCommands,
+  token,
+  importPlans,
+  exportPlans,
+  devConsole,
+  ...oneShots,
+  env,
 ];
 
 /** Returns every command. */

@@ -7,9 +7,16 @@ import { planNumber } from '../../test/support/plans.ts';
 
 const plans = [2025, 2026].map((planYear) =>
   makePlan('example.com', {
-    ...{ id: 'P', planYear, planType: 'PPO', validFrom: `${planYear}-01-01`, validTo: undefined },
+    id: 'P',
+    planYear,
+    planType: 'PPO',
+    validFrom: `${planYear}-01-01`,
+    validTo: undefined,
     texts: { planName: '=1+1', issuer: 'Caf\u00e9', state: 'TX', market: '', metalLevel: '' },
-    ...{ amounts: { deductible: 1500 }, otherTiers: [], documents: {}, attributes: {} },
+    amounts: { deductible: 1500 },
+    otherTiers: [],
+    documents: {},
+    attributes: {},
     benefits: [{ name: 'X-ray', covered: true, copay: 30, deductibleApplies: 'first' }],
   }),
 );

@@ -63,7 +63,9 @@ export const importPlans = defineCommand(
     const target = { url: api.url, existing: values.replace ? 'replace' : 'keep' } as const;
     const send = (table?: ConvertedTable) =>
       transferAll(openTransfer(instance, paths, target, table), {
-        ...{ ...api, signal, renewable: values.token === undefined },
+        ...api,
+        signal,
+        renewable: values.token === undefined,
         target: { ...target, isStrict: table !== undefined },
       });
     const [path] = paths;

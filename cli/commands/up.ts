@@ -52,7 +52,11 @@ export const up = defineCommand(
 
     const stopPrinting = printUpgrades(instance, print);
     const started = await startInstance({
-      ...{ instance, env, engines, print, signal },
+      instance,
+      env,
+      engines,
+      print,
+      signal,
       onEvent: eventPrinter(print),
     }).finally(stopPrinting);
     if (started.already) {

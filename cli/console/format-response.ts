@@ -38,7 +38,10 @@ export function formatResponse({ status, body, tookMs }: ConsoleResponse, asJson
     ? (body as Result)
     : toResult(body as ElasticResult);
   const rows = hits.map(({ relation, objectId, planId, score, source }) => [
-    ...[relation, objectId, planId, score?.toFixed(2) ?? '-'],
+    relation,
+    objectId,
+    planId,
+    score?.toFixed(2) ?? '-',
     shorten(JSON.stringify(source) ?? ''),
   ]);
   return [

@@ -39,7 +39,10 @@ function write(line: number, bytes: Uint8Array | undefined, existing: string | n
   if (document.body === '') return answer(204, former === undefined ? 'unchanged' : 'deleted');
   if (former?.body === document.body) return answer(200, 'unchanged');
   const refuse = (problem: { status: number; body: object }) => ({
-    ...{ line, objectId, status: problem.status, problem: problem.body },
+    line,
+    objectId,
+    status: problem.status,
+    problem: problem.body,
   });
   if (former !== undefined && existing === 'keep') return refuse(problem('already-exists'));
   if (base !== undefined && base !== String(former?.revision ?? 0)) return refuse(outdated());
@@ -381,7 +384,8 @@ test('services and values that a table lacks stay, except with --remove-missing'
   expect((await run(only)).output).toContain('add --replace');
   const kept = 'keeps what the file lacks: Scan. To remove it, add --remove-missing.';
   expect(await run(only, '--dry-run')).toMatchObject({
-    ...{ code: 1, output: '' },
+    code: 1,
+    output: '',
     printed: expect.stringContaining(
       `changed  example.com:P:2026\n  Scan review, copay: $30 → $35\n  ${kept}`,
     ),
@@ -404,7 +408,8 @@ test('a stored plan is not replaced by one with an unreadable cell, or that has 
   const lost = zeros.replaceAll('00123', '123');
   for (const options of [[], ['--replace']]) {
     expect(await run(lost, ...options)).toMatchObject({
-      ...{ code: 1, output: expect.stringContaining('there is a plan 00123') },
+      code: 1,
+      output: expect.stringContaining('there is a plan 00123'),
     });
   }
   expect(stored()).toHaveLength(1);

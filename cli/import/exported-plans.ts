@@ -34,7 +34,10 @@ export class ExportedPlans implements StoredPlans {
     for await (const line of readExport(api, signal, '&hasRevisions=true')) {
       const { revision, plan } = JSON.parse(new TextDecoder().decode(line)) as Schemas['PlanAtRevision'];
       stored.#plans.set(plan.objectId, {
-        ...{ revision, hash: hash(plan), series: toSeries(plan), keys: toPremiumKeys(plan) },
+        revision,
+        hash: hash(plan),
+        series: toSeries(plan),
+        keys: toPremiumKeys(plan),
         isFound: false,
       });
     }
@@ -97,7 +100,10 @@ function toPremiumKeys({ planYear, state = '', attributes = {} }: Plan): Premium
   if (hiosPlanId === undefined || serviceAreaId === undefined) return undefined;
   const standardId = hiosPlanId.replace(/-\d\d$/, '');
   return {
-    ...{ year: String(planYear), state, standardId },
-    ...{ issuer: hiosPlanId.slice(0, 5), serviceArea: serviceAreaId },
+    year: String(planYear),
+    state,
+    standardId,
+    issuer: hiosPlanId.slice(0, 5),
+    serviceArea: serviceAreaId,
   };
 }

@@ -31,7 +31,9 @@ export function openJournal(
 ) {
   const [real = '', ...others] = paths.map((path) => realpathSync(path));
   const identity = JSON.stringify([
-    ...[...identify(real), target.url, target.existing],
+    ...identify(real),
+    target.url,
+    target.existing,
     ...others.flatMap(identify),
     ...conversion,
   ]);

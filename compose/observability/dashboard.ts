@@ -113,7 +113,10 @@ function layOut() {
     for (const [index, { title, description, unit, lines }] of panels.entries()) {
       const x = (index % panelsPerLine) * size.w;
       placed.push({
-        ...{ id: placed.length + 1, type: 'timeseries', title, description },
+        id: placed.length + 1,
+        type: 'timeseries',
+        title,
+        description,
         // biome-ignore lint/suspicious/noTemplateCurlyInString: this is a variable of Grafana
         datasource: { type: 'prometheus', uid: '${datasource}' },
         gridPos: { ...size, x, y: y + Math.floor(index / panelsPerLine) * size.h },
@@ -130,9 +133,16 @@ function layOut() {
 }
 
 export const dashboard = {
-  ...{ title: 'Planbase pipeline', uid: 'planbase-pipeline', tags: ['planbase'] },
-  ...{ schemaVersion: 39, version: 1, editable: true },
-  ...{ refresh: '30s', time: { from: 'now-1h', to: 'now' }, timezone: 'browser', graphTooltip: 1 },
+  title: 'Planbase pipeline',
+  uid: 'planbase-pipeline',
+  tags: ['planbase'],
+  schemaVersion: 39,
+  version: 1,
+  editable: true,
+  refresh: '30s',
+  time: { from: 'now-1h', to: 'now' },
+  timezone: 'browser',
+  graphTooltip: 1,
   templating: {
     list: [{ name: 'datasource', type: 'datasource', query: 'prometheus', label: 'Prometheus' }],
   },

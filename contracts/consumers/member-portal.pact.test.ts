@@ -112,19 +112,21 @@ describe('the member portal', () => {
       .uponReceiving('a search for plans by state, year and price of a service')
       .withRequest('GET', '/v1/plans', (request) =>
         request.headers({ Authorization: anyToken }).query({
-          ...{ state: 'TX', planYear: '2026', service: 'primary-care' },
-          ...{ serviceCopayMax: '30', sort: 'serviceCopay' },
+          state: 'TX',
+          planYear: '2026',
+          service: 'primary-care',
+          serviceCopayMax: '30',
+          sort: 'serviceCopay',
         }),
       )
       .willRespondWith(200, (response) =>
         response.jsonBody({
           items: eachLike({
-            ...{
-              objectId: like('pact-offer'),
-              planName: like('Example Gold'),
-              issuer: like('Example Health'),
-            },
-            ...{ planYear: 2026, state: 'TX' },
+            objectId: like('pact-offer'),
+            planName: like('Example Gold'),
+            issuer: like('Example Health'),
+            planYear: 2026,
+            state: 'TX',
           }),
         }),
       )

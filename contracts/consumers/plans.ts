@@ -38,7 +38,12 @@ export function makePlanWithBenefits(objectId: string): components['schemas']['P
   const ids = { _org: 'example.com', objectId: `${objectId}-primary-care`, objectType: 'benefit' as const };
   const benefit = { ...ids, code: 'primary-care', name: 'Primary care visit', covered: true, copay: 20 };
   return {
-    ...{ ...makePlan(objectId), linkedPlanServices: [], benefits: [benefit] },
-    ...{ planName: 'Example Gold', issuer: 'Example Health', planYear: 2026, state: 'TX' },
+    ...makePlan(objectId),
+    linkedPlanServices: [],
+    benefits: [benefit],
+    planName: 'Example Gold',
+    issuer: 'Example Health',
+    planYear: 2026,
+    state: 'TX',
   };
 }

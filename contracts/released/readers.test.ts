@@ -14,15 +14,13 @@ const suffix = unique();
 const { objectId, _org, planCostShares, ...plan } = planNumber(suffix);
 const ids = { _org, objectId: `${objectId}:visit`, objectType: 'benefit' };
 const imported = {
-  ...{
-    ...plan,
-    _org,
-    objectId,
-    linkedPlanServices: [],
-    planYear: 2026,
-    state: 'TX',
-    planType: `type${suffix}`,
-  },
+  ...plan,
+  _org,
+  objectId,
+  linkedPlanServices: [],
+  planYear: 2026,
+  state: 'TX',
+  planType: `type${suffix}`,
   planCostShares: { ...planCostShares, copay: 60, deductible: 3_300 },
   benefits: [{ ...ids, code: 'visit', name: `Visit ${suffix}`, covered: true, coinsurance: 0.4 }],
 };

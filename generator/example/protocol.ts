@@ -25,7 +25,13 @@ export type Answers = Readonly<Record<number, object>>;
 function newCall(options: ProtocolOptions, signal: AbortSignal) {
   const [path, query, header]: [Values, Values, Values] = [{}, {}, {}];
   return {
-    ...{ path, query, header, params: path, headers: header, signal, trace: '' },
+    path,
+    query,
+    header,
+    params: path,
+    headers: header,
+    signal,
+    trace: '',
     principal: undefined as Principal | undefined,
     accept: undefined as string | undefined,
     body: undefined as unknown,

@@ -4,20 +4,54 @@ import { type Path, pathOfRef, type Source } from '../source.ts';
 
 /** Keywords that do not affect validation. */
 export const annotations: ReadonlySet<string> = new Set([
-  ...['title', 'description', 'example', 'examples', 'default', 'deprecated', 'externalDocs', '$comment'],
+  'title',
+  'description',
+  'example',
+  'examples',
+  'default',
+  'deprecated',
+  'externalDocs',
+  '$comment',
 ]);
 
 /** Formats that only name a type of other languages: they accept every number that JavaScript reads. */
 export const typeNames: ReadonlySet<JsonValue | undefined> = new Set(['int64', 'float', 'double']);
 
 const checkedKeywords: ReadonlySet<string> = new Set([
-  ...['$ref', 'type', 'const', 'enum', 'format'],
-  ...['minLength', 'maxLength', 'pattern'],
-  ...['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum', 'multipleOf'],
-  ...['properties', 'required', 'additionalProperties', 'patternProperties', 'propertyNames'],
-  ...['minProperties', 'maxProperties', 'dependentRequired'],
-  ...['items', 'prefixItems', 'minItems', 'maxItems', 'uniqueItems', 'contains'],
-  ...['allOf', 'anyOf', 'oneOf', 'not', 'if', 'then', 'else'],
+  '$ref',
+  'type',
+  'const',
+  'enum',
+  'format',
+  'minLength',
+  'maxLength',
+  'pattern',
+  'minimum',
+  'maximum',
+  'exclusiveMinimum',
+  'exclusiveMaximum',
+  'multipleOf',
+  'properties',
+  'required',
+  'additionalProperties',
+  'patternProperties',
+  'propertyNames',
+  'minProperties',
+  'maxProperties',
+  'dependentRequired',
+  'items',
+  'prefixItems',
+  'minItems',
+  'maxItems',
+  'uniqueItems',
+  'contains',
+  'allOf',
+  'anyOf',
+  'oneOf',
+  'not',
+  'if',
+  'then',
+  'else',
 ]);
 
 /** Unsupported keywords, and what to write instead. */

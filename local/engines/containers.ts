@@ -113,9 +113,15 @@ function inContainer(instance: Instance, part: Part, settings: ContainerSettings
     ...part,
     container: name,
     command: [
-      ...['docker', 'run', '--rm', '--pull=never', '--network=host', `--name=${name}`],
+      'docker',
+      'run',
+      '--rm',
+      '--pull=never',
+      '--network=host',
+      `--name=${name}`,
       // The supervisor logs the output.
-      ...['--log-driver=none', `--volume=${name}:${folder}`],
+      '--log-driver=none',
+      `--volume=${name}:${folder}`,
       // Pass only names here: other users can read the command line.
       ...Object.keys(env).map((variable) => `--env=${variable}`),
       ...options,

@@ -16,7 +16,12 @@ export async function downloadJars(
   signal?: AbortSignal,
 ): Promise<void> {
   const command = [
-    ...['mvn', '--batch-mode', '--quiet', '--strict-checksums', '--file', pom],
+    'mvn',
+    '--batch-mode',
+    '--quiet',
+    '--strict-checksums',
+    '--file',
+    pom,
     `-Dmaven.repo.local=${repository}`,
     'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies',
     `-DoutputDirectory=${folder}`,

@@ -125,7 +125,10 @@ async function layOutModule(
     if (jars.test(jar)) await rename(join(home, 'lib', jar), join(folder, jar));
   }
   const descriptor = {
-    ...{ description: name, version, name, classname },
+    description: name,
+    version,
+    name,
+    classname,
     'java.version': '1.8',
     'elasticsearch.version': version,
     'has.native.controller': 'false',

@@ -38,7 +38,10 @@ export function nodeCommand(instance: Instance, name: string, options: readonly 
   return asEngineUser([
     findJava() ?? 'java',
     // 384 MB suffices for all tests and benchmarks. The serial collector suits three nodes on a few cores.
-    ...['-Xms384m', '-Xmx384m', '-XX:+UseSerialGC', '-XX:+ExitOnOutOfMemoryError'],
+    '-Xms384m',
+    '-Xmx384m',
+    '-XX:+UseSerialGC',
+    '-XX:+ExitOnOutOfMemoryError',
     // Optimising its code would take most of three nodes' CPU until half a million documents are indexed.
     '-XX:TieredStopAtLevel=1',
     `-Djava.io.tmpdir=${join(folder, 'tmp')}`,
@@ -54,7 +57,9 @@ export function nodeCommand(instance: Instance, name: string, options: readonly 
     '-Des.bundled_jdk=false',
     ...options,
     ...(process.env['ES_JAVA_OPTS']?.split(' ').filter(Boolean) ?? []),
-    ...['-cp', join(home, 'lib', '*'), 'org.elasticsearch.bootstrap.Elasticsearch'],
+    '-cp',
+    join(home, 'lib', '*'),
+    'org.elasticsearch.bootstrap.Elasticsearch',
   ]);
 }
 

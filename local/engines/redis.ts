@@ -33,8 +33,12 @@ function toPart(
   { command, ...more }: Partial<Part> & Pick<Part, 'command'>,
 ): Part {
   return {
-    ...{ name, kind: 'engine', ports: [port], command: asEngineUser(command) },
-    ...{ readyWithinMs: 60_000, stopWithinMs: 15_000 },
+    name,
+    kind: 'engine',
+    ports: [port],
+    command: asEngineUser(command),
+    readyWithinMs: 60_000,
+    stopWithinMs: 15_000,
     probe: () => redisAnswers(`redis://127.0.0.1:${ports[port]}`),
     ...more,
   };
@@ -60,7 +64,9 @@ function replicatedParts(instance: Instance): Part[] {
     ...servers.map(({ name, port, folder }) => {
       const settings = {
         ...redisSettings(instance, join(engineFolder, folder)),
-        ...{ port: ports[port], 'repl-backlog-size': '256mb', 'repl-diskless-sync-delay': 0 },
+        port: ports[port],
+        'repl-backlog-size': '256mb',
+        'repl-diskless-sync-delay': 0,
       };
       const lines = [
         ...Object.entries(settings).map(([key, value]) => `${key} ${value === '' ? '""' : value}`),

@@ -31,7 +31,8 @@ const isReady = (inFlight: InFlight): boolean =>
 export const bulk: Action = {
   name: 'consumer.bulk',
   choices: (bounds) => [
-    ...[bounds.consumers, bounds.plans],
+    bounds.consumers,
+    bounds.plans,
     ...(bounds.bulkByDocument ? [objectCount(bounds), generationCount(bounds)] : []),
   ],
   apply(state, choice, model) {

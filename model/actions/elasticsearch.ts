@@ -8,7 +8,9 @@ import type { Place, State } from '../state.ts';
 
 /** All places in Elasticsearch: an object in a shard of a generation. */
 const places = (bounds: Bounds): readonly number[] => [
-  ...[objectCount(bounds), bounds.shards, generationCount(bounds)],
+  objectCount(bounds),
+  bounds.shards,
+  generationCount(bounds),
 ];
 
 const placeAt = ({ generations }: State, object: number, shard: number, generation: number): Place =>

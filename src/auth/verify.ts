@@ -11,9 +11,18 @@ export interface Trust extends ClaimRules {
 
 /** Only asymmetric signatures: with `none` or HMAC, callers could sign tokens themselves (RFC 8725 §3.1). */
 const algorithms = [
-  ...['RS256', 'RS384', 'RS512', 'PS256', 'PS384', 'PS512', 'ES256', 'ES384', 'ES512'],
+  'RS256',
+  'RS384',
+  'RS512',
+  'PS256',
+  'PS384',
+  'PS512',
+  'ES256',
+  'ES384',
+  'ES512',
   // RFC 9864 replaces the first name by the second one.
-  ...['EdDSA', 'Ed25519'],
+  'EdDSA',
+  'Ed25519',
 ];
 /** Returns the caller of a token that one of the issuers has signed. `explain` puts its errors into words. */
 export async function verify(token: string, issuers: readonly [Trust, ...Trust[]]): Promise<Principal> {

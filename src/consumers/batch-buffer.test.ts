@@ -4,7 +4,12 @@ import { Retries } from './batch-retries.ts';
 
 function delivery(key: string, more: Partial<Delivery> = {}): Delivery {
   return {
-    ...{ key, revision: '1', trace: '', isUrgent: false, mayRepeat: false, deliveredMs: 0 },
+    key,
+    revision: '1',
+    trace: '',
+    isUrgent: false,
+    mayRepeat: false,
+    deliveredMs: 0,
     async reject() {},
     ack() {},
     requeue() {},

@@ -71,8 +71,12 @@ const maxReasonLength = 1_000;
 
 /** The fields of the answer that Elasticsearch returns. */
 const answerFields = [
-  ...['error', 'items.*.status', 'items.*.error.type', 'items.*.error.reason'],
-  ...['items.*._shards.failed', 'items.*.forced_refresh'],
+  'error',
+  'items.*.status',
+  'items.*.error.type',
+  'items.*.error.reason',
+  'items.*._shards.failed',
+  'items.*.forced_refresh',
 ].join();
 
 /** Errors that smaller requests avoid. */

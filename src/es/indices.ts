@@ -31,7 +31,9 @@ export async function listIndices(search: Search): Promise<Indices> {
     index: [`${names.plans}-*`, names.history, names.plans],
     filter_path: [
       ...['uuid', 'creation_date', 'number_of_replicas'].map((name) => `*.settings.index.${name}`),
-      ...['*.mappings._meta', '*.mappings.dynamic', '*.aliases'],
+      '*.mappings._meta',
+      '*.mappings.dynamic',
+      '*.aliases',
     ],
     expand_wildcards: 'all',
     ignore_unavailable: true,

@@ -24,8 +24,14 @@ export interface PricedPlan {
 const ages = [0, ...Array.from({ length: 50 }, (_, index) => index + 15)];
 const oldestAge = 99;
 export const families = [
-  ...(['adult', 'adultAndOneChild', 'adultAndTwoChildren', 'adultAndThreeOrMoreChildren'] as const),
-  ...(['couple', 'coupleAndOneChild', 'coupleAndTwoChildren', 'coupleAndThreeOrMoreChildren'] as const),
+  'adult',
+  'adultAndOneChild',
+  'adultAndTwoChildren',
+  'adultAndThreeOrMoreChildren',
+  'couple',
+  'coupleAndOneChild',
+  'coupleAndTwoChildren',
+  'coupleAndThreeOrMoreChildren',
 ] as const;
 export type FamilyKind = (typeof families)[number];
 

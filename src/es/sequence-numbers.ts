@@ -65,19 +65,28 @@ export async function findExternalDocuments(
   const size = upTo - after;
   const written = { range: { _seq_no: { gt: after, lte: upTo } } };
   const inShard = {
-    ...{ index, preference: `_shards:${shard}` },
-    ...{ track_total_hits: false, allow_partial_search_results: false, request_cache: false },
+    index,
+    preference: `_shards:${shard}`,
+    track_total_hits: false,
+    allow_partial_search_results: false,
+    request_cache: false,
   };
   // To return a document costs a fifth of what its write did. So sums tell which ones need not be returned.
   const summed = await search.search({
-    ...{ ...inShard, query: written, size: 0 },
+    ...inShard,
+    query: written,
+    size: 0,
     aggs: {
       plans: { terms: { field: 'planId', size, execution_hint: 'map' } },
       revisions: { terms: { field: 'revision', size }, aggs: { versions: { stats: { field: '_version' } } } },
     },
   });
   const answer = await search.search({
-    ...{ ...inShard, size, version: true, _source: false, docvalue_fields: ['planId', 'revision'] },
+    ...inShard,
+    size,
+    version: true,
+    _source: false,
+    docvalue_fields: ['planId', 'revision'],
     // The results of the aggregations above.
     query: { bool: { filter: [written], must_not: [toOwn(summed.aggregations as unknown as Sums)] } },
   });

@@ -10,8 +10,11 @@ export interface Line {
 }
 
 const names: Readonly<Record<string, string>> = {
-  ...{ outOfPocketLimit: 'Yearly limit', familyOutOfPocketLimit: 'Yearly limit of a family' },
-  ...{ diabetesCost: 'Typical year with diabetes', planName: 'Name', issuer: 'Insurer' },
+  outOfPocketLimit: 'Yearly limit',
+  familyOutOfPocketLimit: 'Yearly limit of a family',
+  diabetesCost: 'Typical year with diabetes',
+  planName: 'Name',
+  issuer: 'Insurer',
 };
 /** A service or one of its network tiers, of which several members say together what people pay. */
 const priced =

@@ -48,7 +48,9 @@ export function listRows(
     const lowest = Math.min(...values.map(({ amount, least }) => amount ?? least ?? -1));
     const cells = values.map(
       ({ text, amount, notes = [] }, index): Cell => ({
-        ...{ text, notes, isLowest: !isSame && amount === lowest },
+        text,
+        notes,
+        isLowest: !isSame && amount === lowest,
         change: toChange({ text, amount }, plans[index]?.earlier, read),
       }),
     );

@@ -37,7 +37,11 @@ export function Filters(given: {
     <div class="field">
       <label for={name}>{text}</label>
       <input
-        {...{ id: name, type: 'number', min: 0, step: 'any', placeholder: 'Any' }}
+        id={name}
+        type={'number'}
+        min={0}
+        step={'any'}
+        placeholder={'Any'}
         value={query.get(name) ?? ''}
         onChange={({ currentTarget }) =>
           currentTarget.validity.valid && change({ [name]: currentTarget.value })
@@ -68,7 +72,10 @@ export function Filters(given: {
             {(Object.keys(years) as Year[]).map((name) => (
               <li key={name}>
                 <input
-                  {...{ type: 'radio', name: 'care', id: name, checked: readYear(query) === name }}
+                  type={'radio'}
+                  name={'care'}
+                  id={name}
+                  checked={readYear(query) === name}
                   onChange={() => change({ care: name })}
                 />
                 <label for={name}>{years[name]}</label>

@@ -50,7 +50,13 @@ export function Find({ query }: { readonly query: URLSearchParams }) {
             <section aria-labelledby="count">
               <Reading query={query} />
               {total === 0 ? (
-                <Empty {...{ query, filters, place, unmatched, needsZipCode }} />
+                <Empty
+                  query={query}
+                  filters={filters}
+                  place={place}
+                  unmatched={unmatched}
+                  needsZipCode={needsZipCode}
+                />
               ) : (
                 <>
                   <div class="tools row">

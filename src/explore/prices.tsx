@@ -31,7 +31,7 @@ export function Prices({ plan, onSaved }: { readonly plan: Plan; readonly onSave
                 <h3>{name}</h3>
                 <ul class="lines">
                   {own.map((service) => (
-                    <PriceLine key={service.id} {...{ plan, service, onSaved }} />
+                    <PriceLine key={service.id} plan={plan} service={service} onSaved={onSaved} />
                   ))}
                 </ul>
               </>
@@ -75,7 +75,8 @@ function PriceLine(given: { readonly plan: Plan; readonly service: Service; read
         <summary>{line}</summary>
         {isOpen && (
           <EditPrice
-            {...{ plan, service }}
+            plan={plan}
+            service={service}
             onSaved={() => {
               setOpen(false);
               onSaved();

@@ -17,7 +17,10 @@ export type MeantService = Awaited<ReturnType<typeof findMeant>>['services'][num
 
 /** Returns the parameters that select a service. */
 export const selectService = ({ code, name }: MeantService): Query => ({
-  ...{ q: name, service: code ?? '', serviceName: code === undefined ? name : '', cursor: '' },
+  q: name,
+  service: code ?? '',
+  serviceName: code === undefined ? name : '',
+  cursor: '',
 });
 
 const noService: Query = { service: '', serviceName: '', typed: '', cursor: '' };
@@ -67,23 +70,33 @@ export function SearchForm(given: { readonly query: URLSearchParams; readonly ne
         }}
       >
         <Field
-          {...{ name: 'q', label: 'Service, plan or insurer', value: known }}
-          {...{ options: suggested.value, onType: setText }}
+          name={'q'}
+          label={'Service, plan or insurer'}
+          value={known}
+          options={suggested.value}
+          onType={setText}
           attributes={{ type: 'search', maxLength: 200, placeholder: 'Primary care visit' }}
         />
         <Field
-          {...{ name: 'county', label: 'County', value: useHousehold(query).place }}
-          {...{ options: counties.value, onType: setPlace }}
+          name={'county'}
+          label={'County'}
+          value={useHousehold(query).place}
+          options={counties.value}
+          onType={setPlace}
           attributes={{ placeholder: 'Harris County, TX' }}
         />
         {needsZipCode && (
           <Field
-            {...{ name: 'zipCode', label: 'ZIP code', value: query.get('zipCode') ?? '' }}
+            name={'zipCode'}
+            label={'ZIP code'}
+            value={query.get('zipCode') ?? ''}
             attributes={{ inputMode: 'numeric', pattern: '[0-9]{5}', title: 'Five digits' }}
           />
         )}
         <Field
-          {...{ name: 'ages', label: 'Ages', value: query.getAll('age').join(', ') }}
+          name={'ages'}
+          label={'Ages'}
+          value={query.getAll('age').join(', ')}
           attributes={{
             placeholder: '40',
             pattern: ' *(1[01]|[1-9])?[0-9]( *[, ] *(1[01]|[1-9])?[0-9]){0,9} *',

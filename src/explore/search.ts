@@ -27,7 +27,9 @@ export function listSorts(query: URLSearchParams): Readonly<Record<string, strin
   return {
     ...(query.has('county') && { premium: 'Price a month', year: 'Typical year' }),
     ...(hasService(query) && { serviceCopay: 'Price of the service' }),
-    ...{ planName: 'Name', deductible: 'Deductible', outOfPocketLimit: 'Yearly limit' },
+    planName: 'Name',
+    deductible: 'Deductible',
+    outOfPocketLimit: 'Yearly limit',
   };
 }
 
@@ -43,9 +45,12 @@ export function readSearch(query: URLSearchParams) {
   const sort = readSort(query);
   const household = readHousehold(query);
   return {
-    ...{ planYear: query.getAll('planYear').map(Number), state: query.getAll('state') },
-    ...{ metalLevel: query.getAll('metalLevel'), issuer: query.getAll('issuer') },
-    ...{ attribute: query.getAll('attribute'), ...household },
+    planYear: query.getAll('planYear').map(Number),
+    state: query.getAll('state'),
+    metalLevel: query.getAll('metalLevel'),
+    issuer: query.getAll('issuer'),
+    attribute: query.getAll('attribute'),
+    ...household,
     ...(query.get('variant') !== 'all' && { variant: 'standard' as const }),
     // The API compares the price of one person.
     ...(household.age?.length === 1 && toNumber('premiumMax')),
@@ -69,7 +74,10 @@ export interface Filter {
 /** Lists what restricts the results besides the search box and the place. */
 export function listFilters(query: URLSearchParams, service: string): readonly Filter[] {
   const texts: Readonly<Record<string, (value: string) => string>> = {
-    ...{ planYear: String, state: toStateName, metalLevel: String, issuer: String },
+    planYear: String,
+    state: toStateName,
+    metalLevel: String,
+    issuer: String,
     attribute: () => 'Health savings account',
     premiumMax: (value) => `At most $${value} a month`,
     ...(hasService(query) && {
@@ -79,7 +87,8 @@ export function listFilters(query: URLSearchParams, service: string): readonly F
   };
   return Object.entries(texts).flatMap(([name, toText]) =>
     query.getAll(name).map((value) => ({
-      ...{ name, text: toText(value) },
+      name,
+      text: toText(value),
       without: { [name]: toggle(query.getAll(name), value), cursor: '' },
     })),
   );

@@ -48,7 +48,9 @@ export function statePlan(
   const [id, year] = [row.text('plan'), row.text('planYear')];
   const planYear = String(readYear(year) ?? year);
   return {
-    ...{ id, planYear, revision },
+    id,
+    planYear,
+    revision,
     objectId: `${org}:${id}:${planYear}`,
     convert(stored, removesMissing = false) {
       const cells = [...found, ...damaged.filter(({ column }) => column === 'revision')];
@@ -67,7 +69,8 @@ export function statePlan(
       // What no table can say about the stored plan stays as well.
       const said = toTablePlan(former, org, () => {}) ?? whole;
       return {
-        ...{ cells, plan: mergePlans(said, stored, whole).plan },
+        cells,
+        plan: mergePlans(said, stored, whole).plan,
         missing: removesMissing ? [] : missing.map(({ name }) => name),
       };
     },
@@ -87,7 +90,9 @@ export function stateWholePlan(found: {
 }): StatedPlan {
   const { org, id, planYear, plan, hasBenefits, cells } = found;
   return {
-    ...{ id, planYear, revision: undefined },
+    id,
+    planYear,
+    revision: undefined,
     objectId: `${org}:${id}:${planYear}`,
     convert(stored, removesMissing) {
       if (plan === undefined || stored === undefined) return { plan, cells, missing: [] };
@@ -105,7 +110,10 @@ export function statePremiums(
   { id, planYear, revision, premiums, cells }: TablePremiums,
 ): StatedPlan {
   return {
-    ...{ id, planYear, objectId, revision },
+    id,
+    planYear,
+    objectId,
+    revision,
     convert: (stored) => ({ cells, missing: [], plan: stored && { ...stored, premiums } }),
   };
 }

@@ -16,13 +16,17 @@ test('reads a table with one row for each benefit', async () => {
   expect(plans).toMatchObject([
     {
       objectId: 'example.com:P-100:2026',
-      ...{ planName: 'Example Choice', state: 'TX', creationDate: '2026-01-01', linkedPlanServices: [] },
+      planName: 'Example Choice',
+      state: 'TX',
+      creationDate: '2026-01-01',
+      linkedPlanServices: [],
       planCostShares: { deductible: 1500, copay: 30 },
       benefits: [
         { code: 'acupuncture', covered: false },
         {
           code: 'physical-therapy',
-          ...{ coinsurance: 0.2, deductibleApplies: 'first' },
+          coinsurance: 0.2,
+          deductibleApplies: 'first',
           limit: { quantity: 30, unit: 'visit', period: 'year' },
         },
         { code: 'primary-care', copay: 30, otherTiers: [{ tier: 'out-of-network', coinsurance: 0.4 }] },
@@ -309,7 +313,9 @@ test('reads the amounts, costs, documents and attributes of a plan', async () =>
   const { plans } = await convert(`${header},${Object.keys(more)}\n${visit},${Object.values(more)}`);
   expect(plans).toMatchObject([
     {
-      ...{ ...own, documents: { sbc: 'https://a.example/' }, attributes: { a: 'b' } },
+      ...own,
+      documents: { sbc: 'https://a.example/' },
+      attributes: { a: 'b' },
       planCostShares: { ...amounts, otherTiers: [{ tier: 'combined', deductible: 9 }] },
       benefits: [{ exclusions: 'E', notes: 'N' }],
     },

@@ -8,9 +8,18 @@ export type Service = Omit<Benefit, '_org' | 'objectId' | 'objectType'> & { read
 
 /** The codes of services that people ask for first. */
 const important = [
-  ...['primary-care', 'specialist', 'urgent-care', 'emergency-room', 'generic-drugs'],
-  ...['preferred-brand-drugs', 'mental-health-outpatient', 'hospital-stay', 'laboratory'],
-  ...['x-ray', 'x-rays', 'preventive-care'],
+  'primary-care',
+  'specialist',
+  'urgent-care',
+  'emergency-room',
+  'generic-drugs',
+  'preferred-brand-drugs',
+  'mental-health-outpatient',
+  'hospital-stay',
+  'laboratory',
+  'x-ray',
+  'x-rays',
+  'preventive-care',
 ];
 
 /** The place of a service in a list: `important.length` for those that few people need. */

@@ -8,7 +8,9 @@ export type Price = Pick<Benefit, 'copay' | 'coinsurance' | 'per' | 'deductibleA
 };
 
 const money = new Intl.NumberFormat('en-US', {
-  ...{ style: 'currency', currency: 'USD', trailingZeroDisplay: 'stripIfInteger' },
+  style: 'currency',
+  currency: 'USD',
+  trailingZeroDisplay: 'stripIfInteger',
 });
 const percent = new Intl.NumberFormat('en-US', { style: 'percent', maximumFractionDigits: 2 });
 

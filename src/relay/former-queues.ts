@@ -12,7 +12,9 @@ import { forgetFormerQueues, hasFormerQueues } from '../store/upgrade.ts';
 /** The queues of the history in earlier versions. `history` is the last to be deleted, because its absence ends the work. */
 const listHistoryQueues = (retryDelaysMs: readonly number[]): string[] => [
   ...retryDelaysMs.map((delayMs) => `history.retry.${delayMs}`),
-  ...['history.bulk', 'history.dead', 'history'],
+  'history.bulk',
+  'history.dead',
+  'history',
 ];
 
 interface BrokerDeps {

@@ -80,7 +80,10 @@ export async function runConsumerRole(
   const buffers = { quick: new BatchBuffer(), bulk: new BatchBuffer() };
   const deps: ConsumerDeps = {
     ...config,
-    ...{ store, search, logger, buffers },
+    store,
+    search,
+    logger,
+    buffers,
     // A loop takes more large plans than fit into a bulk, and puts the others back.
     hasBacklog: () =>
       performance.now() < buffers.bulk.lastTakenMs + config.sweepAfterMs || buffers.quick.size >= minBacklog,

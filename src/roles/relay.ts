@@ -76,7 +76,14 @@ export async function runRelay(
     reportReady(logger, config.healthPort);
     const deps = {
       ...config,
-      ...{ store, blocking, broker, name, logger, pauses, relaying, sweeping },
+      store,
+      blocking,
+      broker,
+      name,
+      logger,
+      pauses,
+      relaying,
+      sweeping,
     };
     const checking = gate.run(checkEveryMs(config), signal);
     await gate.runWhileOpen(signal, (own) =>

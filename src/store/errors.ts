@@ -9,8 +9,17 @@ export const replyError = 'ReplyError';
 
 /** Codes of states that end by themselves: Redis is starting, busy, failing over or not writable. */
 const temporary = new Set([
-  ...['BUSY', 'CLUSTERDOWN', 'LOADING', 'MASTERDOWN', 'MISCONF', 'NOREPLICAS', 'READONLY'],
-  ...['TRYAGAIN', 'UNBLOCKED', 'UNKILLABLE', 'MAXCLIENTS'],
+  'BUSY',
+  'CLUSTERDOWN',
+  'LOADING',
+  'MASTERDOWN',
+  'MISCONF',
+  'NOREPLICAS',
+  'READONLY',
+  'TRYAGAIN',
+  'UNBLOCKED',
+  'UNKILLABLE',
+  'MAXCLIENTS',
 ]);
 
 /** Codes of states that last until an operator changes the configuration. */

@@ -317,7 +317,9 @@ describe('Idempotency-Key', () => {
 
   test('a repeated change gets its first answer, whatever has happened since', async () => {
     const answerOf = async (response: Response) => [
-      ...[response.status, response.headers.get('etag'), response.headers.get('change-token')],
+      response.status,
+      response.headers.get('etag'),
+      response.headers.get('change-token'),
       await response.text(),
     ];
     const put = (plan: Plan) => ['PUT', 'application/json', { ...plan, planType: 'mine' }] as const;

@@ -11,8 +11,11 @@ import { startApi } from '../support/role.ts';
 // A separate Redis without consumers, so that writes never become searchable.
 const redis = await startRedis();
 const limited = {
-  ...{ REDIS_URL: redis.url, WAITS_PER_ORG: '2' },
-  ...{ FEED_STREAMS_PER_ORG: '2', EXPORTS_PER_ORG: '2', IMPORTS_PER_ORG: '2' },
+  REDIS_URL: redis.url,
+  WAITS_PER_ORG: '2',
+  FEED_STREAMS_PER_ORG: '2',
+  EXPORTS_PER_ORG: '2',
+  IMPORTS_PER_ORG: '2',
 };
 const [api, roomy] = await Promise.all([
   startApi(limited),

@@ -10,7 +10,10 @@ const redis = await startRedis();
 const api = await startApi({
   REDIS_URL: redis.url,
   BODY_BYTES: `${bodyBytes}`,
-  ...{ SEARCHES_PER_ORG: '0', EXPORTS_PER_ORG: '0', FEED_STREAMS_PER_ORG: '0', IMPORTS_PER_ORG: '1' },
+  SEARCHES_PER_ORG: '0',
+  EXPORTS_PER_ORG: '0',
+  FEED_STREAMS_PER_ORG: '0',
+  IMPORTS_PER_ORG: '1',
 });
 
 const send = (method: string, path: string, body?: unknown, headers = {}) =>

@@ -15,8 +15,14 @@ test('a change has its operation, its author and the resulting plan', async () =
   await caughtUp(there.url);
   const { items } = await page(there.url, `/v1/changes?since=${since}`);
   const item = (operation: string, position: string, plan: Plan | null) => ({
-    ...{ operation, position, revision: Number(position), plan, objectId: written.plan.objectId },
-    ...{ _org: 'example.com', actor: 'developer', at: expect.any(String) },
+    operation,
+    position,
+    revision: Number(position),
+    plan,
+    objectId: written.plan.objectId,
+    _org: 'example.com',
+    actor: 'developer',
+    at: expect.any(String),
     ...(plan && { etag: `"${position}"` }),
   });
   expect(items as unknown[]).toEqual([

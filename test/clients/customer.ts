@@ -32,7 +32,9 @@ export function newCustomer(gateway: Gateway = (_, forward) => forward()) {
     return fetch(api + path, { method, ...init, headers: { authorization, ...init.headers } });
   };
   return {
-    ...{ org, url: server.url.origin, as },
+    org,
+    url: server.url.origin,
+    as,
     /** The settings of a program, whose account is `program`. */
     env: {
       PLANBASE_URL: server.url.origin,

@@ -219,7 +219,12 @@ const startAll = () => compose(engine, 'up', '--detach', '--wait', '--wait-timeo
 async function expectPlan(job: string): Promise<void> {
   const [, plan = ''] = /plan (\S+) was/.exec(job) ?? [];
   const stored = await compose(
-    ...([engine, 'exec', '--no-TTY', 'redis', 'bash', '-c'] as const),
+    engine,
+    'exec',
+    '--no-TTY',
+    'redis',
+    'bash',
+    '-c',
     `REDISCLI_AUTH=$(cat /run/secrets/redis_password) redis-cli --no-auth-warning HGET '{planbase}:plan:${plan}' body`,
   );
   expect(stored).toContain('outOfNetwork');

@@ -33,8 +33,15 @@ export async function startEngine(tar: string): Promise<Engine> {
   const namespaces = ['--net', '--mount', '--cgroup', '--pid', '--fork', '--kill-child'];
   const child = Bun.spawn(
     [
-      ...['setpriv', '--pdeathsig', 'KILL', '--', 'unshare', ...namespaces],
-      ...[join(import.meta.dir, 'engine.sh'), root, `/${group}`],
+      'setpriv',
+      '--pdeathsig',
+      'KILL',
+      '--',
+      'unshare',
+      ...namespaces,
+      join(import.meta.dir, 'engine.sh'),
+      root,
+      `/${group}`,
     ],
     { stdio: ['ignore', Bun.file(join(folder, 'log')), Bun.file(join(folder, 'log'))] },
   );

@@ -55,7 +55,16 @@ export async function buildImages(engine: Engine, tar: string): Promise<void> {
   await engine.run(['docker', 'import', '-', 'planbase-test/base'], { input: tar });
   for (const [target, tag] of Object.entries(replacementImages)) {
     await engine.run([
-      ...['docker', 'build', '--quiet', '--network', 'none', '--target', target, '--tag', tag, '/images'],
+      'docker',
+      'build',
+      '--quiet',
+      '--network',
+      'none',
+      '--target',
+      target,
+      '--tag',
+      tag,
+      '/images',
     ]);
   }
   await compose(engine, 'build');

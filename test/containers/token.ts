@@ -4,8 +4,10 @@ export async function fetchToken(secret: string): Promise<string> {
     method: 'POST',
     headers: { host: 'issuer:9000', authorization: `Basic ${btoa(`planbase-dev:${secret}`)}` },
     body: new URLSearchParams({
-      ...{ grant_type: 'client_credentials', scope: 'plans:read plans:write' },
-      ...{ org: 'example.com', subject: 'developer' },
+      grant_type: 'client_credentials',
+      scope: 'plans:read plans:write',
+      org: 'example.com',
+      subject: 'developer',
     }),
   });
   // RFC 6749 §5.1.

@@ -33,11 +33,18 @@ afterAll(async () => {
 });
 
 const put = (index: string, id: string, version: number, source = '{"amount":1}'): BulkStep => ({
-  ...{ index, id, routing: id, version: String(version), source },
+  index,
+  id,
+  routing: id,
+  version: String(version),
+  source,
   action: 'index',
 });
 const remove = (index: string, id: string, version: number): BulkStep => ({
-  ...{ index, id, routing: id, version: String(version) },
+  index,
+  id,
+  routing: id,
+  version: String(version),
   action: 'delete',
 });
 const newer = '{"amount":2}';

@@ -40,8 +40,11 @@ test('says what plans cost where somebody lives, with a keyboard alone', async (
   await page.keyboard.press('Space');
   await heading('2 plans').waitFor();
   expect(await page.getByRole('row').nth(1).getByRole('cell').allInnerTexts()).toEqual([
-    ...['', expect.stringContaining('$407.36'), expect.stringContaining('$7,888')],
-    ...['$4,800', expect.stringContaining('$40')],
+    '',
+    expect.stringContaining('$407.36'),
+    expect.stringContaining('$7,888'),
+    '$4,800',
+    expect.stringContaining('$40'),
   ]);
   await expectGoodView(page);
 });

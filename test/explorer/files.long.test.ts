@@ -13,10 +13,16 @@ setDefaultTimeout(60_000);
 const issuer = `Insurer ${unique()}`;
 const plans = ['Cheap', 'Dear'].map((name) =>
   makePlan('example.com', {
-    ...{ id: `${issuer}-${name}`.replaceAll(' ', '-'), planYear: 2026, planType: 'PPO' },
-    ...{ validFrom: '2026-01-01', validTo: undefined },
+    id: `${issuer}-${name}`.replaceAll(' ', '-'),
+    planYear: 2026,
+    planType: 'PPO',
+    validFrom: '2026-01-01',
+    validTo: undefined,
     texts: { planName: `${name} plan`, issuer, state: 'TX', market: '', metalLevel: 'Gold' },
-    ...{ amounts: { deductible: 1500 }, otherTiers: [], documents: {}, attributes: {} },
+    amounts: { deductible: 1500 },
+    otherTiers: [],
+    documents: {},
+    attributes: {},
     benefits: [
       { name: 'X-ray', covered: true, copay: name === 'Cheap' ? 20 : 60, deductibleApplies: 'first' },
       { name: 'Massage', covered: true, copay: 33, deductibleApplies: 'no' },

@@ -16,7 +16,10 @@ export async function openExamples() {
   page.setDefaultTimeout(20_000);
   const headers = { authorization: `Bearer ${bearer}` };
   return {
-    ...{ org, browser, page, headers },
+    org,
+    browser,
+    page,
+    headers,
     async close() {
       await browser.close();
       const { items } = (await (await fetch(`${api}/v1/plans?limit=100`, { headers })).json()) as {

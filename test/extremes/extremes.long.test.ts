@@ -16,13 +16,34 @@ const maxIdLength = 128;
 /** Texts that often cause errors: quotes, wildcards, spaces, combining characters, noncharacters. */
 const texts = [
   ...Array.from(' .,;:"\'\\/%#?&+=~*_-{}[]<>|^$`\u0085\u00A0\u00AD\u2028\uFEFF\u200B\u202E'),
-  ...['%25', '{{x}}', 'a OR b', '\u1E9B\u0323', '\u0130', '\uFB03', '\u0489', '\u05D0\u0639', '\uFDD0\uFFFE'],
-  ...['\u{1F468}\u200D\u{1F469}', '\u{1FFFE}', '\u{E0001}', '\u{10FFFF}'.repeat(1_000), 'x'.repeat(1_000)],
+  '%25',
+  '{{x}}',
+  'a OR b',
+  '\u1E9B\u0323',
+  '\u0130',
+  '\uFB03',
+  '\u0489',
+  '\u05D0\u0639',
+  '\uFDD0\uFFFE',
+  '\u{1F468}\u200D\u{1F469}',
+  '\u{1FFFE}',
+  '\u{E0001}',
+  '\u{10FFFF}'.repeat(1_000),
+  'x'.repeat(1_000),
 ];
 const amounts = [-0, 0, Number.MIN_VALUE, 2.2250738585072014e-308, 0.1, 1e21, 2 ** 53 + 2, Number.MAX_VALUE];
 const days = [
-  ...['0001-01-01', '0004-02-29', '1582-10-10', '1600-02-29', '1900-02-28', '1969-12-31', '2000-02-29'],
-  ...['9999-12-31', '01-01-0001', '02-29-2024', '12-31-9999'],
+  '0001-01-01',
+  '0004-02-29',
+  '1582-10-10',
+  '1600-02-29',
+  '1900-02-28',
+  '1969-12-31',
+  '2000-02-29',
+  '9999-12-31',
+  '01-01-0001',
+  '02-29-2024',
+  '12-31-9999',
 ];
 
 /** Returns a plan with one service for each text. */

@@ -37,8 +37,15 @@ async function fuzz(config: string, callers: Readonly<Record<string, object>>, m
   writeFileSync(authFile, JSON.stringify({ auth: await Promise.all(users) }), { mode: 0o600 });
   const child = Bun.spawn(
     [
-      ...[`${tools}/schemathesis`, '--config-file', `test/fuzz/${config}.toml`],
-      ...['run', 'openapi.yaml', '--url', api, '--no-color', ...more],
+      `${tools}/schemathesis`,
+      '--config-file',
+      `test/fuzz/${config}.toml`,
+      'run',
+      'openapi.yaml',
+      '--url',
+      api,
+      '--no-color',
+      ...more,
     ],
     {
       env: {

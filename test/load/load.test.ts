@@ -68,7 +68,13 @@ test('exits with 1 if checks fail', async () => {
   // A token of an organisation that may not write these plans.
   const token = await fetchToken(instance, process.env, { ...defaultTokenRequest, org: 'load.example' });
   const { code, output } = await runLoad(
-    ...['freshness', '--duration', '200ms', '--org', 'other.example', '--token', token],
+    'freshness',
+    '--duration',
+    '200ms',
+    '--org',
+    'other.example',
+    '--token',
+    token,
   );
   expect(output).toContain('MISSED checks');
   expect(code).toBe(1);

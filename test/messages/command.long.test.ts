@@ -10,8 +10,14 @@ const put = (number: number, queue: string, ids: object) =>
   storeDeadLetter(
     redis.store,
     {
-      ...{ id: readId(number), queue, reason: `no good ${number}`, attempts: 4 },
-      ...{ firstMs: 0, lastMs: 1_000, storedMs: 2_000, ...ids },
+      id: readId(number),
+      queue,
+      reason: `no good ${number}`,
+      attempts: 4,
+      firstMs: 0,
+      lastMs: 1_000,
+      storedMs: 2_000,
+      ...ids,
     },
     { headers: {}, encoding: 'utf-8', content: '{"revision":"0"}' },
     bounds,

@@ -79,7 +79,10 @@ test('dead letters may return any number of times, and queues that earlier versi
   const admin = new AdminChannel(own.url);
   const reconciler = new TopologyReconciler(
     {
-      ...{ names, rabbitmqUrl: own.url, retryDelaysMs: [100], topologyCheckMs: 1_000 },
+      names,
+      rabbitmqUrl: own.url,
+      retryDelaysMs: [100],
+      topologyCheckMs: 1_000,
       logger: createLogger('test', 'silent'),
       losses: { takeLease: async () => true, note: async () => {}, read: async () => ({}) },
     },

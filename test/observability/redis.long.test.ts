@@ -40,7 +40,8 @@ test('no process becomes ready while Redis evicts keys', async () => {
   // The separate Redis has no append-only file.
   for (const role of roles) expect(logs(role, 'redis may lose data').length).toBeGreaterThan(0);
   expect((await readPipeline(api.url)).durability).toMatchObject({
-    ...{ evictionPolicy: 'noeviction', appendOnly: false },
+    evictionPolicy: 'noeviction',
+    appendOnly: false,
     warnings: expect.arrayContaining([expect.stringContaining('Set appendonly yes')]),
   });
 });

@@ -34,8 +34,14 @@ const planbase = await startPlanbase({
 const findSpans = (traceId: string) => spans.filter((span) => span.traceId === traceId);
 const newTraceId = () => crypto.randomUUID().replaceAll('-', '');
 const expectedSpans = [
-  ...['POST /v1/plans', 'commit', 'announce', 'search.deliver', 'search.bulk', 'search.mark'],
-  ...['history.bulk', 'history.mark'],
+  'POST /v1/plans',
+  'commit',
+  'announce',
+  'search.deliver',
+  'search.bulk',
+  'search.mark',
+  'history.bulk',
+  'history.mark',
 ];
 
 test('the trace of a write includes both projections', async () => {

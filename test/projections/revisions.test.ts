@@ -168,7 +168,8 @@ test('the history and the changes show for whom a client has made each write, an
   const path = `/v1/plans/${plan.objectId}`;
   const since = await create(planNumber(unique()));
   const stating = (onBehalfOf: string) => ({
-    ...{ 'on-behalf-of': encodeURIComponent(onBehalfOf), 'change-reason': 'Prices of May, page 3' },
+    'on-behalf-of': encodeURIComponent(onBehalfOf),
+    'change-reason': 'Prices of May, page 3',
     'if-match': '*',
   });
   await create(plan, stating('Zoë 1'));

@@ -19,8 +19,15 @@ test('nobody is told to rebuild an index that is about to be created', async () 
   await store.redis.hset(names.state, 'live', `${names.plans}-1`);
   const running = runRebuildController(
     {
-      ...{ store, search, versionGate, name: 'test', leaseMs: 1_000, indexShards: 1 },
-      ...{ mappings: new Mappings(search), outdatedIndex: 'wait', sweepEveryMs: 100 },
+      store,
+      search,
+      versionGate,
+      name: 'test',
+      leaseMs: 1_000,
+      indexShards: 1,
+      mappings: new Mappings(search),
+      outdatedIndex: 'wait',
+      sweepEveryMs: 100,
       logger: pino({}, { write: (line: string) => void lines.push(line) }),
     },
     stopping.signal,

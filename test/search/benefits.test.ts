@@ -11,7 +11,12 @@ const benefit = (code: string, more: object) => {
 };
 const real = {
   ...plan,
-  ...{ _org, objectId, linkedPlanServices: [], planName: `Example ${suffix}`, planYear: 2026, state: 'TX' },
+  _org,
+  objectId,
+  linkedPlanServices: [],
+  planName: `Example ${suffix}`,
+  planYear: 2026,
+  state: 'TX',
   planCostShares: { ...planCostShares, deductible: 1500 },
   benefits: [
     benefit('visit', { copay: 30, deductibleApplies: 'no' }),

@@ -67,7 +67,13 @@ function toAggregations(raw: Raw): object | undefined {
 function toAggregation(raw: Raw): object {
   const { buckets, key, key_as_string: day, from, to, count, min, max, avg, sum } = raw;
   return {
-    ...{ from, to, count, min, max, avg, sum },
+    from,
+    to,
+    count,
+    min,
+    max,
+    avg,
+    sum,
     // Days are milliseconds here.
     key: day === undefined ? key : new Date(Number(key)).toISOString().slice(0, 10),
     docCount: raw['doc_count'],

@@ -32,7 +32,14 @@ const plans = rows.map(
     const [service = expect.unreachable()] = plan.linkedPlanServices;
     const visit = { _org, objectId: `${objectId}:visit`, objectType: 'benefit', code, name, covered: true };
     return {
-      ...{ ...plan, _org, objectId, issuer, planName, planYear, state, metalLevel },
+      ...plan,
+      _org,
+      objectId,
+      issuer,
+      planName,
+      planYear,
+      state,
+      metalLevel,
       market: row < 4 ? 'Individual' : 'Group',
       attributes: { hsaEligible: row < 2 ? 'Yes' : 'No', tier: `${row}`, ...variants[row] },
       validFrom: `${planYear}-01-01`,

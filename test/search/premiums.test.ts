@@ -51,7 +51,12 @@ const limits: Readonly<Record<string, object>> = {
 const plans = Object.entries(premiums).map(([planName, found]) => {
   const plan = planNumber(unique());
   return {
-    ...{ ...plan, issuer, planName, planYear: 2026, validFrom: '2026-01-01', premiums: found },
+    ...plan,
+    issuer,
+    planName,
+    planYear: 2026,
+    validFrom: '2026-01-01',
+    premiums: found,
     ...(planName !== 'Family' && { diabetesCost: planName === 'Split' ? 1000.5 : 5000 }),
     planCostShares: { ...plan.planCostShares, ...limits[planName] },
   };
@@ -107,7 +112,10 @@ test.each([
 test('knows which part of a county has the plan, and at what price', async () => {
   const inside = (zipCode: string) => prices(`county=${divided}&age=30&zipCode=${zipCode}`);
   expect(await Promise.all(['68048', '68399', '69001', '68047'].map(inside))).toEqual([
-    ...[[['Split', 700]], [['Split', 700]], [['Split', 800]], []],
+    [['Split', 700]],
+    [['Split', 700]],
+    [['Split', 800]],
+    [],
   ]);
   expect(await prices(`county=${divided}&age=30`)).toEqual([]);
   expect((await list(`county=${whole}`)).items).toHaveLength(3);

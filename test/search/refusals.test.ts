@@ -35,7 +35,8 @@ const stats = (count: number) =>
   Object.fromEntries(many(count).map((name) => [name, { stats: { field: 'copay' } }]));
 const ranges = (range: object) => ({ range: { field: 'copay', ranges: [range] } });
 const allDays = {
-  ...{ field: 'creationDate', calendar_interval: 'day' },
+  field: 'creationDate',
+  calendar_interval: 'day',
   hard_bounds: { min: '0001-01-01', max: '12-31-9999' },
 };
 

@@ -11,7 +11,10 @@ const theirs = callerOf('other.example');
 test('a create updates all data of a plan atomically', async () => {
   const revision = await create('p', { objects: ['p', 'c1', 'c2'], body: '{"a":1}', caller: mine });
   expect(await readPlan(store, mine, 'p')).toEqual({
-    ...{ plan: 'p', body: '{"a":1}', revision, org: 'o' },
+    plan: 'p',
+    body: '{"a":1}',
+    revision,
+    org: 'o',
   });
   expect(await store.redis.hgetall('{planbase}:objects')).toEqual({ p: 'p', c1: 'p', c2: 'p' });
   expect(await store.redis.zscore('{planbase}:pending', 'p')).toBe(revision);

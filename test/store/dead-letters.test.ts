@@ -20,8 +20,13 @@ const wide = { deadLetters: 100, deadLetterBytes: 1_000_000 };
 const message: StoredMessage = { headers: {}, encoding: 'utf-8', content: '{}' };
 const readId = (number: number) => String(number).padStart(32, '0');
 const letter = (number: number, more: Partial<DeadLetterSummary> = {}): DeadLetterSummary => ({
-  ...{ id: readId(number), queue: 'search', reason: 'no good', attempts: 4 },
-  ...{ firstMs: 1_000, lastMs: 2_000, storedMs: 3_000 },
+  id: readId(number),
+  queue: 'search',
+  reason: 'no good',
+  attempts: 4,
+  firstMs: 1_000,
+  lastMs: 2_000,
+  storedMs: 3_000,
   ...more,
 });
 const put = (number: number, more: Partial<DeadLetterSummary> = {}, bounds = wide) =>

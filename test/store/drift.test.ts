@@ -78,7 +78,11 @@ test('adds up repairs and keeps the result of shards that were not compared', as
   await writeDrift(store, { documents: 0, plans: 0, behind: 5, repairs: 1 });
   expect(await sinceDriftMs(store)).toBeLessThan(10_000);
   expect(await store.redis.hgetall('{planbase}:drift')).toMatchObject({
-    ...{ buckets: '3', documents: '0', plans: '0', behind: '5', repairs: '3' },
+    buckets: '3',
+    documents: '0',
+    plans: '0',
+    behind: '5',
+    repairs: '3',
   });
 });
 

@@ -56,7 +56,10 @@ test('a failed commit does not affect others of its group', async () => {
   const envelope = (plan: string) =>
     JSON.stringify({
       ...request(plan, { operation: 'create' }),
-      ...{ id: plan, deadlineMs: Date.now() + 5_000, count: 1, streamBytes: store.streamBytes },
+      id: plan,
+      deadlineMs: Date.now() + 5_000,
+      count: 1,
+      streamBytes: store.streamBytes,
     });
   const texts = [envelope('p'), '{}', 'p', 'no JSON', '{}', '', envelope('q'), '{}', 'q'];
   const answers = JSON.parse(String(await call(store, 'commit', ...texts)));

@@ -25,7 +25,9 @@ async function claim(revisions = 100, bytes = 1_000_000, claimMs = 60_000) {
   const { found, epoch, claim: id, hasMore } = claimed;
   const kept = found.map(({ revision, org }) => ({ revision: `${revision}`, org }));
   return {
-    ...{ found, hasMore, plans: found.map(({ plan }) => plan) },
+    found,
+    hasMore,
+    plans: found.map(({ plan }) => plan),
     mark: (stored = kept) => markHistory(store, stored, epoch, id),
   };
 }
@@ -37,8 +39,16 @@ test('claims revisions with all their data, and only once', async () => {
   const { found, hasMore, mark } = await claim();
   expect(found).toEqual([
     {
-      ...{ plan: 'p', revision: Number(first), previous: 0, operation: 'create', org: 'o', actor: 'me' },
-      ...{ statedByClient: undefined, at: expect.any(Number), trace, body: long },
+      plan: 'p',
+      revision: Number(first),
+      previous: 0,
+      operation: 'create',
+      org: 'o',
+      actor: 'me',
+      statedByClient: undefined,
+      at: expect.any(Number),
+      trace,
+      body: long,
     },
     expect.objectContaining({ plan: 'q', revision: Number(second), previous: Number(first), body: '{}' }),
   ]);
@@ -114,7 +124,8 @@ test('reads a revision of the plan from the stream', async () => {
   const second = await create('q');
   expect(await readRevision(store, everyone, 'q', '1')).toBeUndefined();
   expect(await readRevision(store, everyone, 'q', second)).toMatchObject({
-    ...{ revision: Number(second), body: '{}' },
+    revision: Number(second),
+    body: '{}',
   });
   // The result does not reveal whether another plan or organisation has the revision.
   expect(await readRevision(store, everyone, 'p', second)).toBe('hidden');

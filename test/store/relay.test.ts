@@ -31,13 +31,16 @@ test('a relay does not take over its own changes during an outage of the broker'
   const stop = new AbortController();
   const running = relay(
     {
-      ...{ store, blocking, broker, relaying, name: 'relay', logger: store.logger },
-      ...{
-        pauses: measurePauses(metrics),
-        streamKeepMs: 60_000,
-        streamBytes: 1_000_000,
-        takeOverAfterMs: 100,
-      },
+      store,
+      blocking,
+      broker,
+      relaying,
+      name: 'relay',
+      logger: store.logger,
+      pauses: measurePauses(metrics),
+      streamKeepMs: 60_000,
+      streamBytes: 1_000_000,
+      takeOverAfterMs: 100,
     },
     stop.signal,
   );

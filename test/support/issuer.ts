@@ -51,8 +51,10 @@ export async function startIssuer(
       if (pathname === '/keys') return Response.json({ keys });
       if (respond !== undefined && !pathname.startsWith('/.well-known/')) return respond(request);
       return Response.json({
-        ...{ issuer, jwks_uri: `${issuer}/keys` },
-        ...{ authorization_endpoint: `${issuer}/authorize`, token_endpoint: `${issuer}/token` },
+        issuer,
+        jwks_uri: `${issuer}/keys`,
+        authorization_endpoint: `${issuer}/authorize`,
+        token_endpoint: `${issuer}/token`,
       });
     },
   });

@@ -43,14 +43,19 @@ export function largePlan({ objectId, services, bytes = 0, org, generation = 0 }
   const _org = org ?? fixture._org;
   const shares = (id: string) => ({ ...fixture.planCostShares, _org, objectId: id });
   const build = (words: number): Plan => ({
-    ...{ ...fixture, _org, objectId, planCostShares: shares(`${objectId}-${generation}-c`) },
+    ...fixture,
+    _org,
+    objectId,
+    planCostShares: shares(`${objectId}-${generation}-c`),
     linkedPlanServices: Array.from({ length: services }, (_, i) => {
       const id = `${objectId}-${generation}-${i}`;
       const name = `${i} ${word.repeat(words)}`;
       return {
         linkedService: { _org, objectId: `${id}-s`, objectType: 'service', name },
         planserviceCostShares: shares(`${id}-c`),
-        ...{ _org, objectId: id, objectType: 'planservice' },
+        _org,
+        objectId: id,
+        objectType: 'planservice',
       };
     }),
   });

@@ -11,7 +11,11 @@ export const brokenFields: readonly (readonly [what: string, fields: readonly st
   [
     'a number as actor',
     [
-      ...['bytes', '9', 'body', '{}', 'change'],
+      'bytes',
+      '9',
+      'body',
+      '{}',
+      'change',
       '{"previous":"0","plan":"p","operation":"create","org":"a.example","actor":7,"at":"1","trace":"","size":2}',
     ],
   ],

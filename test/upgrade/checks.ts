@@ -80,7 +80,13 @@ export async function expectReplay({ changes, redis, issuer }: RecordedStore, pl
   const { org, actor, body, revision } = first;
   const hash = (text: string) => new Bun.CryptoHasher('sha256').update(text).digest('hex');
   const outcome = await commit(redis.store, {
-    ...{ operation: 'create', plan, org, body, actor, objects: [plan], trace: '' },
+    operation: 'create',
+    plan,
+    org,
+    body,
+    actor,
+    objects: [plan],
+    trace: '',
     caller: { org, all: false },
     idempotency: {
       key: hash(JSON.stringify([issuer, actor, org, key])),

@@ -30,8 +30,14 @@ const env = {
 
 /** Releases since b7f022f6 have them. */
 const benefit = {
-  ...{ _org: 'example.com', objectId: 'has-benefits-visit', objectType: 'benefit' },
-  ...{ code: 'visit', name: 'Visit', covered: true, copay: 30, text: '$30' },
+  _org: 'example.com',
+  objectId: 'has-benefits-visit',
+  objectType: 'benefit',
+  code: 'visit',
+  name: 'Visit',
+  covered: true,
+  copay: 30,
+  text: '$30',
   otherTiers: [{ tier: 'out-of-network', coinsurance: 0.4 }],
 };
 

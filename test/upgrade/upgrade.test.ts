@@ -55,7 +55,8 @@ for (const { format, file } of releases) {
 
     for (const { plan, revision, body } of latest(store).filter(({ body }) => body !== '')) {
       const headers = {
-        ...{ 'content-type': 'application/merge-patch+json', 'if-match': `"${revision}"` },
+        'content-type': 'application/merge-patch+json',
+        'if-match': `"${revision}"`,
         // The recorded history has no place for it.
         'on-behalf-of': 'somebody',
       };

@@ -53,7 +53,10 @@ const connections: readonly Omit<Fault, 'kind'>[] = [
 ];
 
 const target = (startsMs: number, choose: Target['choose'], more: Partial<Target> = {}): Target => ({
-  ...{ kinds: anyKind, startsMs, lastsMs: short, choose },
+  kinds: anyKind,
+  startsMs,
+  lastsMs: short,
+  choose,
   ...more,
 });
 

@@ -45,7 +45,8 @@ export async function openNetwork(endpoints: Endpoints, ports: Ports): Promise<N
     await openLine('clients', 'api-2', `http://127.0.0.1:${ports.api2}`),
   ];
   return {
-    ...{ roleVariables, apiUrls },
+    roleVariables,
+    apiUrls,
     disturb({ parts, from }, disturbance) {
       const affected = lines.filter((line) =>
         from === undefined

@@ -75,7 +75,11 @@ export function reportText(report: Report): string {
     ]),
     table([
       [
-        ...['organisation', 'clients', 'writes acknowledged', 'largest plan', 'longest wait for an answer'],
+        'organisation',
+        'clients',
+        'writes acknowledged',
+        'largest plan',
+        'longest wait for an answer',
         'from the last fault to searchable',
       ],
       ...organisations.map((organisation) => [

@@ -69,7 +69,9 @@ export async function runChaos(deps: RunDeps): Promise<Report> {
     const api = await toApi({ org: organisation.org, subject: organisation.org });
     const newClient = () =>
       new Client({
-        ...{ number: number++, seed, organisation },
+        number: number++,
+        seed,
+        organisation,
         apis: network.apiUrls.map((url) => ({ url, token: api.token })),
         onAcknowledged: () => acknowledgedMs.push(nowMs()),
         onUnanswered: (reason) => unanswered.set(reason, (unanswered.get(reason) ?? 0) + 1),
@@ -103,7 +105,10 @@ export async function runChaos(deps: RunDeps): Promise<Report> {
   print('Comparing …');
   return {
     ...(await judge(endpoints, admin, groups)),
-    ...{ faults, unanswered, idleAfterMs, organisations: reported },
+    faults,
+    unanswered,
+    idleAfterMs,
+    organisations: reported,
     outages: findOutages(acknowledgedMs, faults),
   };
 }

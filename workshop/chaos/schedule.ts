@@ -28,7 +28,8 @@ export function makeSchedule(seed: number, lengthMs: number): PlannedFault[] {
     const { drawKind, choose, lastsMs, startsMs } = drawTarget();
     const kind = drawKind();
     return {
-      ...{ kind, ...choose(random) },
+      kind,
+      ...choose(random),
       forMs: kind === 'kill' ? 0 : random.integer(...lastsMs),
       recoversMs: ['kill', 'restart', 'wipe'].includes(kind) ? startsMs : 2_000,
     };
@@ -73,8 +74,11 @@ export function withFailovers(
   const draw = makeDeck(makeRandom(seed), failureNames);
   const others = schedule.filter((planned) => !listAffectedParts(planned).includes('redis'));
   const failovers = Array.from({ length: Math.floor(lengthMs / failoverEveryMs) }, (_, i) => ({
-    ...{ kind: 'failover' as const, from: draw(), parts: ['redis'] },
-    ...{ atMs: i * failoverEveryMs + firstFaultMs, forMs: 1_000 },
+    kind: 'failover' as const,
+    from: draw(),
+    parts: ['redis'],
+    atMs: i * failoverEveryMs + firstFaultMs,
+    forMs: 1_000,
   }));
   return [...others, ...failovers].toSorted((a, b) => a.atMs - b.atMs);
 }

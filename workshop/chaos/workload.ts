@@ -57,7 +57,11 @@ function create(random: Random, data: ClientData, id: string): Step {
   const isPut = random.chance(0.2);
   const hasKey = !isPut && random.chance(0.6);
   return {
-    ...{ id, operation: 'create', plan, base: null, isPut },
+    id,
+    operation: 'create',
+    plan,
+    base: null,
+    isPut,
     ...(hasKey && { idempotencyKey: `"${plan.planType}"` }),
   };
 }

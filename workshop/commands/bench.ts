@@ -86,8 +86,12 @@ async function runOnEmptyInstance(
     );
     await using started = new AsyncDisposableStack();
     const place = {
-      ...{ ...choice, started, processes },
-      ...{ apiUrl, redisUrl, logFolder: instance.logFolder },
+      ...choice,
+      started,
+      processes,
+      apiUrl,
+      redisUrl,
+      logFolder: instance.logFolder,
       elasticsearchUrl: elasticsearchUrls[0] ?? '',
       token: status.parts.some(({ name }) => name === 'issuer') ? await fetchToken(instance, env) : '',
       env: control.env,

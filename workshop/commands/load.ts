@@ -53,7 +53,8 @@ export const load = defineCommand(
     const getAdminToken = () => fetchToken(instance, env, { ...defaultTokenRequest, scope: 'plans:admin' });
     const request = {
       script,
-      ...{ api, org },
+      api,
+      org,
       admin: url === undefined ? { ...api, token: await getAdminToken() } : undefined,
       variables: {
         ...(rate && { LOAD_RATE: rate }),

@@ -8,11 +8,22 @@ import { cachedTool } from './tool.ts';
 const release = 'trixie';
 const packages = [
   // Docker Engine and what it runs on.
-  ...['docker.io', 'docker-cli', 'docker-buildx', 'docker-compose'],
-  ...['iptables', 'iproute2', 'ca-certificates'],
+  'docker.io',
+  'docker-cli',
+  'docker-buildx',
+  'docker-compose',
+  'iptables',
+  'iproute2',
+  'ca-certificates',
   // Programs of the images.
-  ...['redis-server', 'rabbitmq-server', 'nginx-light', 'prometheus'],
-  ...['openjdk-21-jre-headless', 'curl', 'procps', 'wget'],
+  'redis-server',
+  'rabbitmq-server',
+  'nginx-light',
+  'prometheus',
+  'openjdk-21-jre-headless',
+  'curl',
+  'procps',
+  'wget',
 ];
 /** Creates the folder of manual pages, which Java's installation requires and the options exclude. */
 const hook = 'mkdir -p "$1/usr/share/man/man1"';

@@ -107,7 +107,13 @@ export class Claims extends BatchBuffer {
       this.expectRepair();
     };
     this.add({
-      ...{ key: plan, revision: '0', trace: '', mayRepeat: false, claim, deliveredMs, isUrgent },
+      key: plan,
+      revision: '0',
+      trace: '',
+      mayRepeat: false,
+      claim,
+      deliveredMs,
+      isUrgent,
       ack: () => {
         this.#neededMs = performance.now() - deliveredMs;
         // If the plan was marked, its claim has ended. Otherwise, it was only rewritten in Redis.

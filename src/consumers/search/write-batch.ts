@@ -59,7 +59,8 @@ export async function writeBatch(
 ): Promise<Written> {
   const readAtMs = performance.now();
   const requests = groups.map(({ key, mayRepeat, deliveries }) => ({
-    ...{ plan: key, redelivered: mayRepeat },
+    plan: key,
+    redelivered: mayRepeat,
     claim: deliveries.at(-1)?.claim,
   }));
   const { prepared, used, unread } = await prepare(deps, requests, maxBytes);

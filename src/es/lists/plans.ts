@@ -152,8 +152,16 @@ async function findUnmatched(search: Search, filter: PlanFilter, bounds: PageBou
 }
 
 const summaryFields = [
-  ...(['objectId', '_org', 'planType', 'creationDate', 'revision'] as const),
-  ...(['planName', 'issuer', 'planYear', 'state', 'metalLevel'] as const),
+  'objectId',
+  '_org',
+  'planType',
+  'creationDate',
+  'revision',
+  'planName',
+  'issuer',
+  'planYear',
+  'state',
+  'metalLevel',
 ];
 
 const countValues = (facets: readonly Facet[]) =>

@@ -103,7 +103,10 @@ export function sellablePlans(household: Household): readonly Query[] {
   }));
   const cheap: Query = {
     function_score: {
-      ...{ query: findPremiums(household), functions, score_mode: 'sum', boost_mode: 'replace' },
+      query: findPremiums(household),
+      functions,
+      score_mode: 'sum',
+      boost_mode: 'replace',
       min_score: 1e-30,
     },
   };

@@ -25,7 +25,9 @@ test.each([
   const { body } = new EventStream({
     context: { feed, feedHeartbeatMs: 600_000, ...settings } as Context,
     client: { principal, signal: new AbortController().signal } as Client,
-    ...{ caller, since: 1, onEnd: ended.resolve },
+    caller,
+    since: 1,
+    onEnd: ended.resolve,
   });
   const reader = body.getReader();
   await reader.read();

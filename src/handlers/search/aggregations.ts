@@ -127,7 +127,11 @@ function build(
     const mode = inner === undefined ? {} : { collect_mode: 'breadth_first' as const };
     return {
       terms: {
-        ...{ field, size, ...format, ...mode, ...(order !== undefined && { order: toOrder(order) }) },
+        field,
+        size,
+        ...format,
+        ...mode,
+        ...(order !== undefined && { order: toOrder(order) }),
         ...(terms.missing !== undefined && { missing: toMissing(to, field, terms.missing, at) }),
       },
       ...aggs,

@@ -16,24 +16,36 @@ function toTable(...rows: readonly Readonly<Record<string, string>>[]): string {
 }
 
 const plan = {
-  ...{ BusinessYear: '2026', StateCode: 'WY', PlanId: '99990WY0010001-01', PlanType: 'POS' },
-  ...{ PlanMarketingName: 'Example Peak', IssuerMarketPlaceMarketingName: 'Example Health' },
-  ...{ MarketCoverage: 'SHOP (Small Group)', MetalLevel: 'Gold' },
-  ...{ PlanEffectiveDate: '4/1/2026', PlanExpirationDate: '12/31/2026' },
-  ...{ MedicalDrugDeductiblesIntegrated: 'No', MedicalDrugMaximumOutofPocketIntegrated: 'Yes' },
-  ...{ MEHBDedInnTier1Individual: '$6,000 ', MEHBDedInnTier1FamilyPerGroup: '$12000 per group' },
-  ...{ DEHBDedInnTier1Individual: '$500', TEHBInnTier1IndividualMOOP: '$9,200' },
-  ...{ MEHBDedOutOfNetIndividual: 'Not Applicable', URLForSummaryofBenefitsCoverage: '' },
+  BusinessYear: '2026',
+  StateCode: 'WY',
+  PlanId: '99990WY0010001-01',
+  PlanType: 'POS',
+  PlanMarketingName: 'Example Peak',
+  IssuerMarketPlaceMarketingName: 'Example Health',
+  MarketCoverage: 'SHOP (Small Group)',
+  MetalLevel: 'Gold',
+  PlanEffectiveDate: '4/1/2026',
+  PlanExpirationDate: '12/31/2026',
+  MedicalDrugDeductiblesIntegrated: 'No',
+  MedicalDrugMaximumOutofPocketIntegrated: 'Yes',
+  MEHBDedInnTier1Individual: '$6,000 ',
+  MEHBDedInnTier1FamilyPerGroup: '$12000 per group',
+  DEHBDedInnTier1Individual: '$500',
+  TEHBInnTier1IndividualMOOP: '$9,200',
+  MEHBDedOutOfNetIndividual: 'Not Applicable',
+  URLForSummaryofBenefitsCoverage: '',
 };
 const benefit = {
-  ...{ PlanId: plan.PlanId, BenefitName: 'Primary Care Visit to Treat an Injury or Illness' },
-  ...{
-    CopayInnTier1: '$20.00',
-    CoinsInnTier1: 'Not Applicable',
-    CopayOutofNet: '',
-    CoinsOutofNet: '100.00%',
-  },
-  ...{ IsCovered: 'Covered', LimitQty: '20.0', LimitUnit: 'Visit(s) per Year', Explanation: 'One\ntwo' },
+  PlanId: plan.PlanId,
+  BenefitName: 'Primary Care Visit to Treat an Injury or Illness',
+  CopayInnTier1: '$20.00',
+  CoinsInnTier1: 'Not Applicable',
+  CopayOutofNet: '',
+  CoinsOutofNet: '100.00%',
+  IsCovered: 'Covered',
+  LimitQty: '20.0',
+  LimitUnit: 'Visit(s) per Year',
+  Explanation: 'One\ntwo',
 };
 const acupuncture = { PlanId: plan.PlanId, BenefitName: 'Acupuncture' };
 
@@ -56,16 +68,24 @@ test('joins the two files, whose rows may have any order', async () => {
     },
     {
       objectId: 'example.com:99990WY0010001-01:2026',
-      ...{ planName: 'Example Peak', market: 'Small Group', creationDate: '2026-04-01' },
+      planName: 'Example Peak',
+      market: 'Small Group',
+      creationDate: '2026-04-01',
       planCostShares: {
-        ...{ deductible: 6000, familyDeductible: 12000, drugDeductible: 500, copay: 20 },
+        deductible: 6000,
+        familyDeductible: 12000,
+        drugDeductible: 500,
+        copay: 20,
         outOfPocketLimit: 9200,
       },
       benefits: [
         { code: 'autism-spectrum-disorders', covered: false },
         {
-          ...{ code: 'primary-care', copay: 20, notes: 'One\ntwo' },
-          ...{ limit: { quantity: 20 }, otherTiers: [{ tier: 'out-of-network', coinsurance: 1 }] },
+          code: 'primary-care',
+          copay: 20,
+          notes: 'One\ntwo',
+          limit: { quantity: 20 },
+          otherTiers: [{ tier: 'out-of-network', coinsurance: 1 }],
         },
       ],
       attributes: { source: 'cms-puf', hiosPlanId: '99990WY0010001-01', variant: '01' },
@@ -80,18 +100,16 @@ test('joins the two files, whose rows may have any order', async () => {
 
 test('puts each column in its place', async () => {
   const attributes = {
-    ...{
-      variation: 'CSRVariationType',
-      designType: 'PlanDesignType',
-      dentalOnly: 'DentalOnlyPlan',
-      hsaEligible: 'IsHSAEligible',
-    },
-    ...{
-      nationalNetwork: 'NationalNetwork',
-      referralRequired: 'IsReferralRequiredForSpecialist',
-      firstTierUse: 'FirstTierUtilization',
-    },
-    ...{ networkId: 'NetworkId', serviceAreaId: 'ServiceAreaId', formularyId: 'FormularyId' },
+    variation: 'CSRVariationType',
+    designType: 'PlanDesignType',
+    dentalOnly: 'DentalOnlyPlan',
+    hsaEligible: 'IsHSAEligible',
+    nationalNetwork: 'NationalNetwork',
+    referralRequired: 'IsReferralRequiredForSpecialist',
+    firstTierUse: 'FirstTierUtilization',
+    networkId: 'NetworkId',
+    serviceAreaId: 'ServiceAreaId',
+    formularyId: 'FormularyId',
   };
   const documents = {
     sbc: 'https://a.example/s',
@@ -105,37 +123,38 @@ test('puts each column in its place', async () => {
       ...plan,
       ...Object.fromEntries(Object.values(attributes).map((column) => [column, column])),
       ...Object.fromEntries([...toCase('aBaby', '$1'), ...toCase('Simplefracture', '$2')]),
-      ...{
-        URLForSummaryofBenefitsCoverage: documents.sbc,
-        PlanBrochure: documents.brochure,
-        FormularyURL: documents.formulary,
-      },
-      ...{ PlanVariantMarketingName: 'Example Peak 73', TEHBDedInnTier1Individual: '$1' },
-      ...{ DEHBDedInnTier1FamilyPerGroup: '$900', TEHBInnTier1FamilyPerGroupMOOP: '$18,400' },
-      ...{ MEHBInnTier1IndividualMOOP: '$2', MEHBDedInnTier2Individual: '$7,000' },
-      ...{ MEHBDedOutOfNetIndividual: '$8,000', MEHBDedCombInnOonIndividual: '$9,000' },
+      URLForSummaryofBenefitsCoverage: documents.sbc,
+      PlanBrochure: documents.brochure,
+      FormularyURL: documents.formulary,
+      PlanVariantMarketingName: 'Example Peak 73',
+      TEHBDedInnTier1Individual: '$1',
+      DEHBDedInnTier1FamilyPerGroup: '$900',
+      TEHBInnTier1FamilyPerGroupMOOP: '$18,400',
+      MEHBInnTier1IndividualMOOP: '$2',
+      MEHBDedInnTier2Individual: '$7,000',
+      MEHBDedOutOfNetIndividual: '$8,000',
+      MEHBDedCombInnOonIndividual: '$9,000',
     }),
     toTable({ ...benefit, Exclusions: 'Three\\nfour' }),
   );
   expect(said).toEqual([]);
   expect(plans).toMatchObject([
     {
-      ...{ planName: 'Example Peak 73', issuer: 'Example Health', state: 'WY', planType: 'POS' },
-      ...{
-        validFrom: '2026-04-01',
-        validTo: '2026-12-31',
-        birthCost: 4,
-        fractureCost: 8,
-        attributes,
-        documents,
-      },
+      planName: 'Example Peak 73',
+      issuer: 'Example Health',
+      state: 'WY',
+      planType: 'POS',
+      validFrom: '2026-04-01',
+      validTo: '2026-12-31',
+      birthCost: 4,
+      fractureCost: 8,
+      attributes,
+      documents,
       planCostShares: {
-        ...{
-          deductible: 6000,
-          familyDrugDeductible: 900,
-          outOfPocketLimit: 9200,
-          familyOutOfPocketLimit: 18400,
-        },
+        deductible: 6000,
+        familyDrugDeductible: 900,
+        outOfPocketLimit: 9200,
+        familyOutOfPocketLimit: 18400,
         otherTiers: [
           { tier: 'in-network-2', deductible: 7000 },
           { tier: 'out-of-network', deductible: 8000 },
@@ -206,7 +225,8 @@ test('reads the files of 2014 and 2015', async () => {
       planCostShares: { familyDeductible: 4000 },
       benefits: [
         {
-          ...{ copay: 20, deductibleApplies: 'first' },
+          copay: 20,
+          deductibleApplies: 'first',
           otherTiers: [
             { tier: 'in-network-2', deductibleApplies: 'no' },
             { tier: 'out-of-network', deductibleApplies: 'also' },
@@ -242,27 +262,32 @@ test.each([
   [
     'amounts for all networks together, if the first tier has none',
     {
-      ...{ MEHBDedInnTier1Individual: notApplicable, MEHBDedCombInnOonIndividual: '$50' },
+      MEHBDedInnTier1Individual: notApplicable,
+      MEHBDedCombInnOonIndividual: '$50',
       MEHBDedInnTier1FamilyPerGroup: 'per group not applicable',
       MEHBDedCombInnOonFamilyPerGroup: '$150 per group',
-      ...{ TEHBInnTier1IndividualMOOP: notApplicable, TEHBCombInnOonIndividualMOOP: '$450' },
+      TEHBInnTier1IndividualMOOP: notApplicable,
+      TEHBCombInnOonIndividualMOOP: '$450',
     },
     { deductible: 50, familyDeductible: 150, outOfPocketLimit: 450 },
   ],
   [
     'the sum of separate limits',
     {
-      ...{ MedicalDrugMaximumOutofPocketIntegrated: 'No', TEHBInnTier1IndividualMOOP: '' },
-      ...{ MEHBInnTier1IndividualMOOP: '$5,000', DEHBInnTier1IndividualMOOP: '$1,350' },
-      ...{ MEHBInnTier1FamilyPerGroupMOOP: '$9000 per group' },
-      ...{ DEHBInnTier1FamilyPerGroupMOOP: 'per group not applicable' },
+      MedicalDrugMaximumOutofPocketIntegrated: 'No',
+      TEHBInnTier1IndividualMOOP: '',
+      MEHBInnTier1IndividualMOOP: '$5,000',
+      DEHBInnTier1IndividualMOOP: '$1,350',
+      MEHBInnTier1FamilyPerGroupMOOP: '$9000 per group',
+      DEHBInnTier1FamilyPerGroupMOOP: 'per group not applicable',
     },
     { deductible: 6000, familyDeductible: 12000, outOfPocketLimit: 6350 },
   ],
   [
     'the limit of a dental plan',
     {
-      ...{ MedicalDrugMaximumOutofPocketIntegrated: '', TEHBInnTier1IndividualMOOP: '' },
+      MedicalDrugMaximumOutofPocketIntegrated: '',
+      TEHBInnTier1IndividualMOOP: '',
       MEHBInnTier1IndividualMOOP: '$450',
     },
     { deductible: 6000, familyDeductible: 12000, outOfPocketLimit: 450 },

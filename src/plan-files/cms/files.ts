@@ -13,7 +13,9 @@ type Places = Map<string, number>;
 
 /** Without one of these columns, plans would be wrong. */
 const planColumns = [
-  ...['BusinessYear', 'PlanType', 'PlanEffectiveDate'],
+  'BusinessYear',
+  'PlanType',
+  'PlanEffectiveDate',
   'TEHBDedInnTier1Individual or MEHBDedInnTier1Individual',
 ];
 const benefitColumns = ['IsCovered'];

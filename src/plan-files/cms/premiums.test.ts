@@ -44,7 +44,9 @@ test('finds the prices of plans where they are sold', async () => {
       diabetesCost: 1025,
       premiums: [
         {
-          ...{ ratingArea: 1, counties: ['06001'], zipCodes: { '56003': ['820'] } },
+          ratingArea: 1,
+          counties: ['06001'],
+          zipCodes: { '56003': ['820'] },
           prices: { '0': 100, '64': 300.5 },
           tobaccoPrices: { '0': 100, '64': 350 },
         },
@@ -54,12 +56,20 @@ test('finds the prices of plans where they are sold', async () => {
       diabetesCost: undefined,
       premiums: [
         {
-          ...{ ratingArea: 1, counties: ['06001'], zipCodes: { '56003': ['82001', '82007'] } },
-          ...{ validFrom: '2026-01-01', validTo: '2026-03-31', familyPrices: { adult: 20, couple: 40 } },
+          ratingArea: 1,
+          counties: ['06001'],
+          zipCodes: { '56003': ['82001', '82007'] },
+          validFrom: '2026-01-01',
+          validTo: '2026-03-31',
+          familyPrices: { adult: 20, couple: 40 },
         },
         {
-          ...{ ratingArea: 1, counties: ['06001'], zipCodes: { '56003': ['82001', '82007'] } },
-          ...{ validFrom: '2026-04-01', validTo: '2026-06-30', familyPrices: { adult: 21 } },
+          ratingArea: 1,
+          counties: ['06001'],
+          zipCodes: { '56003': ['82001', '82007'] },
+          validFrom: '2026-04-01',
+          validTo: '2026-06-30',
+          familyPrices: { adult: 21 },
         },
         { ratingArea: 2, zipCodes: { '56003': ['83001'] }, prices: { '0': 30 }, lastAge: 20 },
       ],
@@ -110,8 +120,12 @@ test('has prices for smokers only if they differ, and the price of each kind of 
     [
       undefined,
       {
-        ...{ adultAndOneChild: 1, adultAndTwoChildren: 2, adultAndThreeOrMoreChildren: 3 },
-        ...{ coupleAndOneChild: 4, coupleAndTwoChildren: 5, coupleAndThreeOrMoreChildren: 6 },
+        adultAndOneChild: 1,
+        adultAndTwoChildren: 2,
+        adultAndThreeOrMoreChildren: 3,
+        coupleAndOneChild: 4,
+        coupleAndTwoChildren: 5,
+        coupleAndThreeOrMoreChildren: 6,
       },
     ],
   );

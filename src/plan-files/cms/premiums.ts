@@ -163,7 +163,10 @@ export class CmsPremiums {
     this.#rates.set(plan, rates);
     const key = `${ratingArea} ${validFrom}`;
     const rate: Rate = rates.get(key) ?? {
-      ...{ ratingArea, validFrom, validTo, prices: new Float64Array(oldest + 1) },
+      ratingArea,
+      validFrom,
+      validTo,
+      prices: new Float64Array(oldest + 1),
     };
     rates.set(key, rate);
     if (row.text('Age').toLowerCase() === 'family option') {

@@ -47,7 +47,8 @@ function readPart(text: string, column: Part['name'], notation: Notation | undef
   if (name === 'coinsurance' && amount > 1) return undefined;
   // The form has only these words.
   return {
-    ...{ name, amount },
+    name,
+    amount,
     deductible: deductibles[relation.toLowerCase() as keyof typeof deductibles],
     ...(per !== undefined && { per: per.toLowerCase() as NonNullable<Price['per']> }),
   };

@@ -17,13 +17,28 @@ const prices = ['copay', 'coinsurance'] as const;
 /** A table of plans that are stored already needs only the names of its plans and benefits. */
 const neededColumns = ['plan', 'planYear', 'benefit'];
 export const requiredColumns: readonly string[] = [
-  ...['plan', 'planYear', 'planType', 'validFrom', 'deductible', 'benefit', 'covered'],
+  'plan',
+  'planYear',
+  'planType',
+  'validFrom',
+  'deductible',
+  'benefit',
+  'covered',
 ];
 const planColumns = [...texts, 'planType', 'validFrom', 'validTo', ...amounts, ...careCosts];
 /** In the order of an export. */
 export const knownColumns: readonly string[] = [
-  ...['plan', 'planYear', ...planColumns],
-  ...['benefit', 'code', 'covered', ...prices, 'limit', 'exclusions', 'notes', 'revision'],
+  'plan',
+  'planYear',
+  ...planColumns,
+  'benefit',
+  'code',
+  'covered',
+  ...prices,
+  'limit',
+  'exclusions',
+  'notes',
+  'revision',
 ];
 
 const usualTiers = ['in-network-2', 'out-of-network', 'combined'];

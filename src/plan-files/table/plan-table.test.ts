@@ -49,8 +49,27 @@ async function pass(plans: readonly Plan[], name: string): Promise<StatedPlan[]>
 
 /** Texts that spreadsheets and parsers like to change. */
 const awkward = fc.constantFrom(
-  ...['=1+1', "'=1", "''-5", '+1', '@x', '-', "'", '1-14', '0012', '1.250', 'TRUE', '"', 'a,b;c\td'],
-  ...['Not Applicable', 'constructor', '_x000D_', '\u00e9\u{1f600}', '<&>', ']]>', 'a  b', '2026-01-01'],
+  '=1+1',
+  "'=1",
+  "''-5",
+  '+1',
+  '@x',
+  '-',
+  "'",
+  '1-14',
+  '0012',
+  '1.250',
+  'TRUE',
+  '"',
+  'a,b;c\td',
+  'Not Applicable',
+  'constructor',
+  '_x000D_',
+  '\u00e9\u{1f600}',
+  '<&>',
+  ']]>',
+  'a  b',
+  '2026-01-01',
 );
 const name = fc
   .oneof(awkward, fc.string({ unit: 'binary', maxLength: 8 }))
@@ -62,29 +81,51 @@ const paragraph = fc.oneof(
 );
 const amount = fc.constantFrom('', '0', '1500', '$2,000', '4.70', '1,125.505', '0.001', 'Not Applicable');
 const copay = fc.constantFrom(
-  ...['', '$40.00', 'No Charge', '$0.00', '$250.00 Copay per Day after deductible', '$5; then $9', '=1'],
+  '',
+  '$40.00',
+  'No Charge',
+  '$0.00',
+  '$250.00 Copay per Day after deductible',
+  '$5; then $9',
+  '=1',
   '30',
 );
 const coinsurance = fc.constantFrom(
-  ...['', '0.00%', '7.00% Coinsurance after deductible', '0,25', 'No Charge', '120%', '0.1; 0.2'],
+  '',
+  '0.00%',
+  '7.00% Coinsurance after deductible',
+  '0,25',
+  'No Charge',
+  '120%',
+  '0.1; 0.2',
 );
 const ofPlan = {
-  ...{ planName: name, issuer: name, 'attribute PlanId': name, 'attribute constructor': name },
+  planName: name,
+  issuer: name,
+  'attribute PlanId': name,
+  'attribute constructor': name,
   planYear: fc.constantFrom('2025', '2026'),
   planType: fc.constantFrom('PPO', '=1', 'inNetwork'),
   state: fc.constantFrom('', 'TX'),
   validFrom: fc.constantFrom('2026-01-01', '4/1/2026'),
   validTo: fc.constantFrom('', '2026-12-31'),
   deductible: fc.constantFrom('0', '1500', '1,125.505', 'Not Applicable'),
-  ...{ familyDeductible: amount, 'combined deductible': amount, 'in-network-2 outOfPocketLimit': amount },
+  familyDeductible: amount,
+  'combined deductible': amount,
+  'in-network-2 outOfPocketLimit': amount,
   'document sbc': fc.constantFrom('', 'https://www.example.com/a,"b"?c=1'),
 };
 const ofBenefit = {
-  ...{ copay, coinsurance, 'out-of-network copay': copay, 'out-of-network coinsurance': coinsurance },
-  ...{ 'Own tier copay': copay, 'in-network-2 coinsurance': coinsurance },
+  copay,
+  coinsurance,
+  'out-of-network copay': copay,
+  'out-of-network coinsurance': coinsurance,
+  'Own tier copay': copay,
+  'in-network-2 coinsurance': coinsurance,
   covered: fc.constantFrom('yes', 'yes', 'no'),
   limit: fc.constantFrom('', '1 item per 3 years', '35.5 Visit(s) per Year', '60 Days per Benefit Period'),
-  ...{ exclusions: paragraph, notes: paragraph },
+  exclusions: paragraph,
+  notes: paragraph,
 };
 const header = ['plan', ...Object.keys(ofPlan), 'benefit', 'code', ...Object.keys(ofBenefit)];
 const rows = fc

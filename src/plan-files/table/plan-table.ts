@@ -35,10 +35,18 @@ type ReadPlansAgain = () => AsyncIterable<PlanAtRevision> | Iterable<PlanAtRevis
  */
 export class PlanTable {
   readonly #plans: Sheet = {
-    ...{ name: 'Plans', toRows, columns: new Set(requiredColumns), order: knownColumns, rows: 0 },
+    name: 'Plans',
+    toRows,
+    columns: new Set(requiredColumns),
+    order: knownColumns,
+    rows: 0,
   };
   readonly #premiums: Sheet = {
-    ...{ name: 'Premiums', toRows: toPremiumRows, columns: new Set(), order: premiumColumns, rows: 0 },
+    name: 'Premiums',
+    toRows: toPremiumRows,
+    columns: new Set(),
+    order: premiumColumns,
+    rows: 0,
   };
   #org: string | undefined;
 

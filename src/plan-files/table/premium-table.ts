@@ -13,7 +13,14 @@ const families = Object.keys(familyColumns);
 
 /** The columns of a table with one row for each rating area of a plan, in the order of an export. */
 export const premiumColumns: readonly string[] = [
-  ...['plan', 'planYear', 'ratingArea', 'counties', 'zipCodes', 'validFrom', 'validTo', 'lastAge'],
+  'plan',
+  'planYear',
+  'ratingArea',
+  'counties',
+  'zipCodes',
+  'validFrom',
+  'validTo',
+  'lastAge',
   ...ages.map((age) => `age ${age}`),
   ...ages.map((age) => `tobacco ${age}`),
   ...families,
@@ -27,7 +34,11 @@ export function toPremiumRows(plan: Plan, revision?: number): readonly Cells[] {
     const { counties = [], zipCodes = {}, prices, tobaccoPrices, familyPrices, ...others } = premium;
     const parts = Object.entries(zipCodes).map(([county, codes]) => `${county}: ${codes.join(' ')}`);
     return present({
-      ...{ plan: id, planYear, revision: text, ...others, ...familyPrices },
+      plan: id,
+      planYear,
+      revision: text,
+      ...others,
+      ...familyPrices,
       counties: counties.join(' ') || undefined,
       zipCodes: parts.join('; ') || undefined,
       ...rename(prices, (age) => `age ${age}`),

@@ -169,7 +169,9 @@ function readBenefit(row: Row, former: Row, code: string, tiers: readonly string
   const readText = (column: string) => row.read(column, (text) => text);
   return [
     {
-      ...{ code, name: row.text('benefit'), covered },
+      code,
+      name: row.text('benefit'),
+      covered,
       ...(covered && own),
       ...(covered && otherTiers.length > 0 && { otherTiers }),
       ...present({ limit, exclusions: readText('exclusions'), notes: readText('notes') }),

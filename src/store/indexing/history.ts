@@ -126,12 +126,19 @@ export async function failRevision(
   const ids = { ...(plan !== '' && { plan }), revision };
   const id = new Bun.CryptoHasher('sha256').update(`history\n${revision}`).digest('hex').slice(0, 32);
   const summary: DeadLetterSummary = {
-    ...{ id, queue: 'history', reason, attempts: 1 },
-    ...{ firstMs: nowMs, lastMs: nowMs, storedMs: nowMs },
+    id,
+    queue: 'history',
+    reason,
+    attempts: 1,
+    firstMs: nowMs,
+    lastMs: nowMs,
+    storedMs: nowMs,
     ...ids,
   };
   const message: StoredMessage = {
-    ...{ contentType: 'application/json', headers: {}, encoding: 'utf-8' },
+    contentType: 'application/json',
+    headers: {},
+    encoding: 'utf-8',
     content: JSON.stringify({ ...ids, trace }),
   };
   const texts = [summary, message].map((each) => JSON.stringify(each));

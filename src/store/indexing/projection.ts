@@ -148,7 +148,12 @@ const maxMarked = 250;
 export async function mark(store: Store, read: readonly WrittenPlan[]): Promise<Marked[]> {
   const nowMs = performance.now();
   const seen = read.map(({ plan, revision, epoch, token, claim, refusedByNext: reason, timings }) => ({
-    ...{ plan, revision, epoch, token, claim, reason },
+    plan,
+    revision,
+    epoch,
+    token,
+    claim,
+    reason,
     ...(timings && { deliveredAgoMs: nowMs - timings.deliveredMs, indexedAgoMs: nowMs - timings.indexedMs }),
   }));
   const marked: Marked[] = [];
