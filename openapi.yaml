@@ -1859,6 +1859,21 @@ components:
           maxItems: 500
           description: What the plan costs a month, and where it is sold. One for each rating area, or several if the prices change during the year.
           items: { $ref: '#/components/schemas/Premium' }
+        ehbShare:
+          type: number
+          format: double
+          minimum: 0
+          maximum: 1
+          description: >-
+            The share of the premium that pays for essential health benefits (EHB); for a dental plan, the share that pays
+            for children's dental care. Only this share counts toward the premium tax credit.
+          example: 0.9631
+        offeredTo:
+          type: string
+          enum: [adults, children]
+          description: >-
+            `children`: a child-only plan, sold only if everyone is under 21. `adults`: never sold to children alone. Absent
+            if the plan is sold to both.
         birthCost: { $ref: '#/components/schemas/Amount', description: 'What a member pays for a birth in the network, as the insurer has filed it.' }
         diabetesCost: { $ref: '#/components/schemas/Amount', description: The same for a year of care for diabetes. }
         fractureCost: { $ref: '#/components/schemas/Amount', description: The same for the treatment of a simple fracture. }
@@ -1896,6 +1911,8 @@ components:
         validTo: { $ref: '#/components/schemas/Day', description: Last day of the prices. }
         prices: { $ref: '#/components/schemas/AgePrices', description: What one person pays a month. }
         tobaccoPrices: { $ref: '#/components/schemas/AgePrices', description: 'What one person pays who uses tobacco, if that differs.' }
+        unknownAges: { $ref: '#/components/schemas/AgeBands', description: 'Ages whose rate is unknown. They are not quoted, rather than quoted at a younger age''s rate.' }
+        unknownTobaccoAges: { $ref: '#/components/schemas/AgeBands', description: The same for tobacco rates. }
         lastAge: { type: integer, minimum: 0, maximum: 99, description: 'The oldest age at which people can buy the plan, if there is one.' }
         familyPrices:
           type: object
@@ -1919,6 +1936,12 @@ components:
       example: { '0': 325.37, '21': 512.4, '25': 514.45 }
       propertyNames: { type: string, minLength: 1, maxLength: 2, pattern: '^(0|1[5-9]|[2-5][0-9]|6[0-4])$', x-pattern-words: must be 0 or an age from 15 to 64 }
       additionalProperties: { $ref: '#/components/schemas/MonthlyPrice' }
+    AgeBands:
+      type: array
+      maxItems: 51
+      description: Single ages, where 0 stands for everyone up to 14, and 64 for everyone 64 or older.
+      example: [40]
+      items: { type: integer, minimum: 0, maximum: 64 }
     MonthlyPrice: { type: number, format: double, minimum: 0, maximum: 100000, description: Dollars a month. }
     PlanService:
       type: object
@@ -1972,6 +1995,9 @@ components:
         familyDrugDeductible: { $ref: '#/components/schemas/Amount' }
         outOfPocketLimit: { $ref: '#/components/schemas/Amount', description: The most that a member pays in a year. }
         familyOutOfPocketLimit: { $ref: '#/components/schemas/Amount' }
+        familyDeductiblePerPerson: { $ref: '#/components/schemas/Amount', description: 'The deductible of each person in a family, if it differs from `deductible`. Equals `familyDeductible` if the family must meet that first.' }
+        familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/Amount', description: The same for `drugDeductible`. }
+        familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/Amount', description: The same for `outOfPocketLimit`. }
         otherTiers:
           type: array
           maxItems: 10
@@ -2001,7 +2027,7 @@ components:
     Documents:
       type: object
       maxProperties: 20
-      description: Addresses of documents by kind, such as `sbc` (summary of benefits and coverage), `brochure` and `formulary`.
+      description: Addresses of documents by kind, such as `sbc` (summary of benefits and coverage), `brochure`, `formulary` and `providerDirectory`.
       example: { sbc: 'https://www.example.com/sbc.pdf' }
       propertyNames: { type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z][A-Za-z0-9_-]*$', x-pattern-words: 'must start with a letter and contain only letters, digits, _ and -' }
       additionalProperties:
@@ -2080,6 +2106,11 @@ components:
             quantity: { type: number, format: double, minimum: 0 }
             unit: { type: string, minLength: 1, maxLength: 64 }
             period: { type: string, minLength: 1, maxLength: 64 }
+        freeVisits: { type: integer, minimum: 1, maximum: 1000, description: A member's first visits of the year that are at no charge. }
+        copayVisits: { type: integer, minimum: 1, maximum: 1000, description: 'The visits after those that cost only the copay, before deductible and coinsurance begin.' }
+        maxCopayDays: { type: integer, minimum: 1, maximum: 1000, description: The most days of one stay for which a copay per day is charged. }
+        maxCoinsurance: { type: number, format: double, minimum: 0, maximum: 1000000, description: 'The most coinsurance for one service or prescription, in dollars.' }
+        isExcludedFromOutOfPocketLimit: { type: boolean, description: Whether what a member pays in network does not count toward the out-of-pocket maximum. }
         exclusions: { type: string, maxLength: 20000 }
         notes: { type: string, maxLength: 20000 }
     BenefitTier:
@@ -2167,6 +2198,8 @@ components:
         documents: { type: [object, 'null'], additionalProperties: { type: [string, 'null'] } }
         attributes: { type: [object, 'null'], additionalProperties: { type: [string, 'null'] } }
         premiums: { type: [array, 'null'], maxItems: 1000, items: { type: object, additionalProperties: true } }
+        ehbShare: { type: [number, 'null'], format: double }
+        offeredTo: { type: [string, 'null'] }
         birthCost: { type: [number, 'null'], format: double }
         diabetesCost: { type: [number, 'null'], format: double }
         fractureCost: { type: [number, 'null'], format: double }
@@ -3067,6 +3100,9 @@ components:
           familyDrugDeductible: { $ref: '#/components/schemas/MatchNumber' },
           outOfPocketLimit: { $ref: '#/components/schemas/MatchNumber' },
           familyOutOfPocketLimit: { $ref: '#/components/schemas/MatchNumber' },
+          familyDeductiblePerPerson: { $ref: '#/components/schemas/MatchNumber' },
+          familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/MatchNumber' },
+          familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/MatchNumber' },
           name: { $ref: '#/components/schemas/MatchWords' },
           name.keyword: { $ref: '#/components/schemas/MatchWhole' },
           code: { $ref: '#/components/schemas/MatchWhole' },
@@ -3201,6 +3237,9 @@ components:
           familyDrugDeductible: { $ref: '#/components/schemas/TermNumber' },
           outOfPocketLimit: { $ref: '#/components/schemas/TermNumber' },
           familyOutOfPocketLimit: { $ref: '#/components/schemas/TermNumber' },
+          familyDeductiblePerPerson: { $ref: '#/components/schemas/TermNumber' },
+          familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/TermNumber' },
+          familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/TermNumber' },
           name.keyword: { $ref: '#/components/schemas/TermText' },
           code: { $ref: '#/components/schemas/TermText' },
           covered: { $ref: '#/components/schemas/TermFlag' },
@@ -3294,6 +3333,9 @@ components:
           familyDrugDeductible: { $ref: '#/components/schemas/TermsNumber' },
           outOfPocketLimit: { $ref: '#/components/schemas/TermsNumber' },
           familyOutOfPocketLimit: { $ref: '#/components/schemas/TermsNumber' },
+          familyDeductiblePerPerson: { $ref: '#/components/schemas/TermsNumber' },
+          familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/TermsNumber' },
+          familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/TermsNumber' },
           name.keyword: { $ref: '#/components/schemas/TermsText' },
           code: { $ref: '#/components/schemas/TermsText' },
           coinsurance: { $ref: '#/components/schemas/TermsNumber' },
@@ -3335,6 +3377,9 @@ components:
           familyDrugDeductible: { $ref: '#/components/schemas/RangeNumber' },
           outOfPocketLimit: { $ref: '#/components/schemas/RangeNumber' },
           familyOutOfPocketLimit: { $ref: '#/components/schemas/RangeNumber' },
+          familyDeductiblePerPerson: { $ref: '#/components/schemas/RangeNumber' },
+          familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/RangeNumber' },
+          familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/RangeNumber' },
           coinsurance: { $ref: '#/components/schemas/RangeNumber' } }
     RangeNumber:
       type: object
@@ -3483,7 +3528,7 @@ components:
       type: string
       description: A field to sort by.
       x-index-names: { also: [_score, planId, revision], types: [keyword, number, date, boolean] }
-      enum: [_score, planId, revision, _org, objectId, objectType, planType, creationDate, planName.keyword, issuer, planYear, validFrom, validTo, state, market, metalLevel, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, name.keyword, code, covered, coinsurance, deductibleApplies]
+      enum: [_score, planId, revision, _org, objectId, objectType, planType, creationDate, planName.keyword, issuer, planYear, validFrom, validTo, state, market, metalLevel, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, familyDeductiblePerPerson, familyDrugDeductiblePerPerson, familyOutOfPocketLimitPerPerson, name.keyword, code, covered, coinsurance, deductibleApplies]
     SortClause:
       type: object
       additionalProperties: false
@@ -3518,6 +3563,9 @@ components:
           familyDrugDeductible: { $ref: '#/components/schemas/SortOrder' },
           outOfPocketLimit: { $ref: '#/components/schemas/SortOrder' },
           familyOutOfPocketLimit: { $ref: '#/components/schemas/SortOrder' },
+          familyDeductiblePerPerson: { $ref: '#/components/schemas/SortOrder' },
+          familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/SortOrder' },
+          familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/SortOrder' },
           name.keyword: { $ref: '#/components/schemas/SortOrder' },
           code: { $ref: '#/components/schemas/SortOrder' },
           covered: { $ref: '#/components/schemas/SortOrder' },
@@ -3556,12 +3604,12 @@ components:
       type: string
       description: A field of the returned documents.
       x-index-names: { subfields: false, types: [keyword, text, number, date, boolean] }
-      enum: [_org, objectId, objectType, planType, creationDate, planName, issuer, planYear, validFrom, validTo, state, market, metalLevel, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, name, code, covered, coinsurance, deductibleApplies]
+      enum: [_org, objectId, objectType, planType, creationDate, planName, issuer, planYear, validFrom, validTo, state, market, metalLevel, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, familyDeductiblePerPerson, familyDrugDeductiblePerPerson, familyOutOfPocketLimitPerPerson, name, code, covered, coinsurance, deductibleApplies]
     AnyField:
       type: string
       description: Any indexed field.
       x-index-names: { also: [planId, relation, revision], types: [keyword, text, number, date, boolean] }
-      enum: [planId, relation, revision, _org, objectId, objectType, planType, creationDate, planName, planName.keyword, issuer, planYear, validFrom, validTo, state, market, metalLevel, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, name, name.keyword, code, covered, coinsurance, deductibleApplies]
+      enum: [planId, relation, revision, _org, objectId, objectType, planType, creationDate, planName, planName.keyword, issuer, planYear, validFrom, validTo, state, market, metalLevel, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, familyDeductiblePerPerson, familyDrugDeductiblePerPerson, familyOutOfPocketLimitPerPerson, name, name.keyword, code, covered, coinsurance, deductibleApplies]
     WordsField:
       type: string
       description: A text or keyword field.
@@ -3571,12 +3619,12 @@ components:
       type: string
       description: A field to group by.
       x-index-names: { also: [planId, relation], types: [keyword, number, date, boolean] }
-      enum: [planId, relation, _org, objectId, objectType, planType, creationDate, planName.keyword, issuer, planYear, validFrom, validTo, state, market, metalLevel, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, name.keyword, code, covered, coinsurance, deductibleApplies]
+      enum: [planId, relation, _org, objectId, objectType, planType, creationDate, planName.keyword, issuer, planYear, validFrom, validTo, state, market, metalLevel, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, familyDeductiblePerPerson, familyDrugDeductiblePerPerson, familyOutOfPocketLimitPerPerson, name.keyword, code, covered, coinsurance, deductibleApplies]
     NumberField:
       type: string
       description: A numeric field.
       x-index-names: { types: [number] }
-      enum: [planYear, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, coinsurance]
+      enum: [planYear, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, familyDeductiblePerPerson, familyDrugDeductiblePerPerson, familyOutOfPocketLimitPerPerson, coinsurance]
     DateField:
       type: string
       description: A date field.

@@ -1,5 +1,6 @@
 import { ExplainedError } from '../../lib/explained-error.ts';
-import { collect, type Plan, type Premium, present } from '../../plan/make.ts';
+import { collect, present } from '../../plan/make.ts';
+import type { Plan, Premium } from '../../plan/types.ts';
 import { familyColumns } from '../cms/premiums.ts';
 import { readAmount, readCounty, readDay } from '../sheets/cells.ts';
 import { NotationFinder } from '../sheets/notation.ts';
@@ -31,13 +32,17 @@ export const premiumColumns: readonly string[] = [
 export function toPremiumRows(plan: Plan, revision?: number): readonly Cells[] {
   const [{ plan: id, planYear, revision: text } = {}] = toRows(plan, revision);
   return (plan.premiums ?? []).map((premium) => {
-    const { counties = [], zipCodes = {}, prices, tobaccoPrices, familyPrices, ...others } = premium;
+    const { ratingArea, validFrom, validTo, lastAge } = premium;
+    const { counties = [], zipCodes = {}, prices, tobaccoPrices, familyPrices } = premium;
     const parts = Object.entries(zipCodes).map(([county, codes]) => `${county}: ${codes.join(' ')}`);
     return present({
       plan: id,
       planYear,
       revision: text,
-      ...others,
+      ratingArea,
+      validFrom,
+      validTo,
+      lastAge,
       ...familyPrices,
       counties: counties.join(' ') || undefined,
       zipCodes: parts.join('; ') || undefined,

@@ -706,6 +706,17 @@ export interface components {
             attributes?: components["schemas"]["Attributes"];
             /** @description What the plan costs a month, and where it is sold. One for each rating area, or several if the prices change during the year. */
             premiums?: components["schemas"]["Premium"][];
+            /**
+             * Format: double
+             * @description The share of the premium that pays for essential health benefits (EHB); for a dental plan, the share that pays for children's dental care. Only this share counts toward the premium tax credit.
+             * @example 0.9631
+             */
+            ehbShare?: number;
+            /**
+             * @description `children`: a child-only plan, sold only if everyone is under 21. `adults`: never sold to children alone. Absent if the plan is sold to both.
+             * @enum {string}
+             */
+            offeredTo?: "adults" | "children";
             /** @description What a member pays for a birth in the network, as the insurer has filed it. */
             birthCost?: components["schemas"]["Amount"];
             /** @description The same for a year of care for diabetes. */
@@ -755,6 +766,10 @@ export interface components {
             prices?: components["schemas"]["AgePrices"];
             /** @description What one person pays who uses tobacco, if that differs. */
             tobaccoPrices?: components["schemas"]["AgePrices"];
+            /** @description Ages whose rate is unknown. They are not quoted, rather than quoted at a younger age's rate. */
+            unknownAges?: components["schemas"]["AgeBands"];
+            /** @description The same for tobacco rates. */
+            unknownTobaccoAges?: components["schemas"]["AgeBands"];
             /** @description The oldest age at which people can buy the plan, if there is one. */
             lastAge?: number;
             /**
@@ -788,6 +803,13 @@ export interface components {
         AgePrices: {
             [key: string]: components["schemas"]["MonthlyPrice"];
         };
+        /**
+         * @description Single ages, where 0 stands for everyone up to 14, and 64 for everyone 64 or older.
+         * @example [
+         *       40
+         *     ]
+         */
+        AgeBands: number[];
         /**
          * Format: double
          * @description Dollars a month.
@@ -830,6 +852,12 @@ export interface components {
             /** @description The most that a member pays in a year. */
             outOfPocketLimit?: components["schemas"]["Amount"];
             familyOutOfPocketLimit?: components["schemas"]["Amount"];
+            /** @description The deductible of each person in a family, if it differs from `deductible`. Equals `familyDeductible` if the family must meet that first. */
+            familyDeductiblePerPerson?: components["schemas"]["Amount"];
+            /** @description The same for `drugDeductible`. */
+            familyDrugDeductiblePerPerson?: components["schemas"]["Amount"];
+            /** @description The same for `outOfPocketLimit`. */
+            familyOutOfPocketLimitPerPerson?: components["schemas"]["Amount"];
             /** @description The same amounts outside the first network tier. */
             otherTiers?: components["schemas"]["PlanTier"][];
         };
@@ -845,7 +873,7 @@ export interface components {
          */
         Tier: string;
         /**
-         * @description Addresses of documents by kind, such as `sbc` (summary of benefits and coverage), `brochure` and `formulary`.
+         * @description Addresses of documents by kind, such as `sbc` (summary of benefits and coverage), `brochure`, `formulary` and `providerDirectory`.
          * @example {
          *       "sbc": "https://www.example.com/sbc.pdf"
          *     }
@@ -909,6 +937,19 @@ export interface components {
                 unit: string;
                 period: string;
             };
+            /** @description A member's first visits of the year that are at no charge. */
+            freeVisits?: number;
+            /** @description The visits after those that cost only the copay, before deductible and coinsurance begin. */
+            copayVisits?: number;
+            /** @description The most days of one stay for which a copay per day is charged. */
+            maxCopayDays?: number;
+            /**
+             * Format: double
+             * @description The most coinsurance for one service or prescription, in dollars.
+             */
+            maxCoinsurance?: number;
+            /** @description Whether what a member pays in network does not count toward the out-of-pocket maximum. */
+            isExcludedFromOutOfPocketLimit?: boolean;
             exclusions?: string;
             notes?: string;
         };
@@ -983,6 +1024,9 @@ export interface components {
             premiums?: {
                 [key: string]: unknown;
             }[] | null;
+            /** Format: double */
+            ehbShare?: number | null;
+            offeredTo?: string | null;
             /** Format: double */
             birthCost?: number | null;
             /** Format: double */
@@ -1826,6 +1870,9 @@ export interface components {
             familyDrugDeductible?: components["schemas"]["MatchNumber"];
             outOfPocketLimit?: components["schemas"]["MatchNumber"];
             familyOutOfPocketLimit?: components["schemas"]["MatchNumber"];
+            familyDeductiblePerPerson?: components["schemas"]["MatchNumber"];
+            familyDrugDeductiblePerPerson?: components["schemas"]["MatchNumber"];
+            familyOutOfPocketLimitPerPerson?: components["schemas"]["MatchNumber"];
             name?: components["schemas"]["MatchWords"];
             "name.keyword"?: components["schemas"]["MatchWhole"];
             code?: components["schemas"]["MatchWhole"];
@@ -1924,6 +1971,9 @@ export interface components {
             familyDrugDeductible?: components["schemas"]["TermNumber"];
             outOfPocketLimit?: components["schemas"]["TermNumber"];
             familyOutOfPocketLimit?: components["schemas"]["TermNumber"];
+            familyDeductiblePerPerson?: components["schemas"]["TermNumber"];
+            familyDrugDeductiblePerPerson?: components["schemas"]["TermNumber"];
+            familyOutOfPocketLimitPerPerson?: components["schemas"]["TermNumber"];
             "name.keyword"?: components["schemas"]["TermText"];
             code?: components["schemas"]["TermText"];
             covered?: components["schemas"]["TermFlag"];
@@ -1986,6 +2036,9 @@ export interface components {
             familyDrugDeductible?: components["schemas"]["TermsNumber"];
             outOfPocketLimit?: components["schemas"]["TermsNumber"];
             familyOutOfPocketLimit?: components["schemas"]["TermsNumber"];
+            familyDeductiblePerPerson?: components["schemas"]["TermsNumber"];
+            familyDrugDeductiblePerPerson?: components["schemas"]["TermsNumber"];
+            familyOutOfPocketLimitPerPerson?: components["schemas"]["TermsNumber"];
             "name.keyword"?: components["schemas"]["TermsText"];
             code?: components["schemas"]["TermsText"];
             coinsurance?: components["schemas"]["TermsNumber"];
@@ -2011,6 +2064,9 @@ export interface components {
             familyDrugDeductible?: components["schemas"]["RangeNumber"];
             outOfPocketLimit?: components["schemas"]["RangeNumber"];
             familyOutOfPocketLimit?: components["schemas"]["RangeNumber"];
+            familyDeductiblePerPerson?: components["schemas"]["RangeNumber"];
+            familyDrugDeductiblePerPerson?: components["schemas"]["RangeNumber"];
+            familyOutOfPocketLimitPerPerson?: components["schemas"]["RangeNumber"];
             coinsurance?: components["schemas"]["RangeNumber"];
         };
         /** @description At least one bound. Use either `gt` or `gte`, and either `lt` or `lte`. */
@@ -2137,7 +2193,7 @@ export interface components {
          * @description A field to sort by.
          * @enum {string}
          */
-        SortField: "_score" | "planId" | "revision" | "_org" | "objectId" | "objectType" | "planType" | "creationDate" | "planName.keyword" | "issuer" | "planYear" | "validFrom" | "validTo" | "state" | "market" | "metalLevel" | "birthCost" | "diabetesCost" | "fractureCost" | "deductible" | "copay" | "familyDeductible" | "drugDeductible" | "familyDrugDeductible" | "outOfPocketLimit" | "familyOutOfPocketLimit" | "name.keyword" | "code" | "covered" | "coinsurance" | "deductibleApplies";
+        SortField: "_score" | "planId" | "revision" | "_org" | "objectId" | "objectType" | "planType" | "creationDate" | "planName.keyword" | "issuer" | "planYear" | "validFrom" | "validTo" | "state" | "market" | "metalLevel" | "birthCost" | "diabetesCost" | "fractureCost" | "deductible" | "copay" | "familyDeductible" | "drugDeductible" | "familyDrugDeductible" | "outOfPocketLimit" | "familyOutOfPocketLimit" | "familyDeductiblePerPerson" | "familyDrugDeductiblePerPerson" | "familyOutOfPocketLimitPerPerson" | "name.keyword" | "code" | "covered" | "coinsurance" | "deductibleApplies";
         SortClause: {
             _score?: components["schemas"]["SortOrder"];
             planId?: components["schemas"]["SortOrder"];
@@ -2165,6 +2221,9 @@ export interface components {
             familyDrugDeductible?: components["schemas"]["SortOrder"];
             outOfPocketLimit?: components["schemas"]["SortOrder"];
             familyOutOfPocketLimit?: components["schemas"]["SortOrder"];
+            familyDeductiblePerPerson?: components["schemas"]["SortOrder"];
+            familyDrugDeductiblePerPerson?: components["schemas"]["SortOrder"];
+            familyOutOfPocketLimitPerPerson?: components["schemas"]["SortOrder"];
             "name.keyword"?: components["schemas"]["SortOrder"];
             code?: components["schemas"]["SortOrder"];
             covered?: components["schemas"]["SortOrder"];
@@ -2192,12 +2251,12 @@ export interface components {
          * @description A field of the returned documents.
          * @enum {string}
          */
-        SourceField: "_org" | "objectId" | "objectType" | "planType" | "creationDate" | "planName" | "issuer" | "planYear" | "validFrom" | "validTo" | "state" | "market" | "metalLevel" | "birthCost" | "diabetesCost" | "fractureCost" | "deductible" | "copay" | "familyDeductible" | "drugDeductible" | "familyDrugDeductible" | "outOfPocketLimit" | "familyOutOfPocketLimit" | "name" | "code" | "covered" | "coinsurance" | "deductibleApplies";
+        SourceField: "_org" | "objectId" | "objectType" | "planType" | "creationDate" | "planName" | "issuer" | "planYear" | "validFrom" | "validTo" | "state" | "market" | "metalLevel" | "birthCost" | "diabetesCost" | "fractureCost" | "deductible" | "copay" | "familyDeductible" | "drugDeductible" | "familyDrugDeductible" | "outOfPocketLimit" | "familyOutOfPocketLimit" | "familyDeductiblePerPerson" | "familyDrugDeductiblePerPerson" | "familyOutOfPocketLimitPerPerson" | "name" | "code" | "covered" | "coinsurance" | "deductibleApplies";
         /**
          * @description Any indexed field.
          * @enum {string}
          */
-        AnyField: "planId" | "relation" | "revision" | "_org" | "objectId" | "objectType" | "planType" | "creationDate" | "planName" | "planName.keyword" | "issuer" | "planYear" | "validFrom" | "validTo" | "state" | "market" | "metalLevel" | "birthCost" | "diabetesCost" | "fractureCost" | "deductible" | "copay" | "familyDeductible" | "drugDeductible" | "familyDrugDeductible" | "outOfPocketLimit" | "familyOutOfPocketLimit" | "name" | "name.keyword" | "code" | "covered" | "coinsurance" | "deductibleApplies";
+        AnyField: "planId" | "relation" | "revision" | "_org" | "objectId" | "objectType" | "planType" | "creationDate" | "planName" | "planName.keyword" | "issuer" | "planYear" | "validFrom" | "validTo" | "state" | "market" | "metalLevel" | "birthCost" | "diabetesCost" | "fractureCost" | "deductible" | "copay" | "familyDeductible" | "drugDeductible" | "familyDrugDeductible" | "outOfPocketLimit" | "familyOutOfPocketLimit" | "familyDeductiblePerPerson" | "familyDrugDeductiblePerPerson" | "familyOutOfPocketLimitPerPerson" | "name" | "name.keyword" | "code" | "covered" | "coinsurance" | "deductibleApplies";
         /**
          * @description A text or keyword field.
          * @enum {string}
@@ -2207,12 +2266,12 @@ export interface components {
          * @description A field to group by.
          * @enum {string}
          */
-        GroupField: "planId" | "relation" | "_org" | "objectId" | "objectType" | "planType" | "creationDate" | "planName.keyword" | "issuer" | "planYear" | "validFrom" | "validTo" | "state" | "market" | "metalLevel" | "birthCost" | "diabetesCost" | "fractureCost" | "deductible" | "copay" | "familyDeductible" | "drugDeductible" | "familyDrugDeductible" | "outOfPocketLimit" | "familyOutOfPocketLimit" | "name.keyword" | "code" | "covered" | "coinsurance" | "deductibleApplies";
+        GroupField: "planId" | "relation" | "_org" | "objectId" | "objectType" | "planType" | "creationDate" | "planName.keyword" | "issuer" | "planYear" | "validFrom" | "validTo" | "state" | "market" | "metalLevel" | "birthCost" | "diabetesCost" | "fractureCost" | "deductible" | "copay" | "familyDeductible" | "drugDeductible" | "familyDrugDeductible" | "outOfPocketLimit" | "familyOutOfPocketLimit" | "familyDeductiblePerPerson" | "familyDrugDeductiblePerPerson" | "familyOutOfPocketLimitPerPerson" | "name.keyword" | "code" | "covered" | "coinsurance" | "deductibleApplies";
         /**
          * @description A numeric field.
          * @enum {string}
          */
-        NumberField: "planYear" | "birthCost" | "diabetesCost" | "fractureCost" | "deductible" | "copay" | "familyDeductible" | "drugDeductible" | "familyDrugDeductible" | "outOfPocketLimit" | "familyOutOfPocketLimit" | "coinsurance";
+        NumberField: "planYear" | "birthCost" | "diabetesCost" | "fractureCost" | "deductible" | "copay" | "familyDeductible" | "drugDeductible" | "familyDrugDeductible" | "outOfPocketLimit" | "familyOutOfPocketLimit" | "familyDeductiblePerPerson" | "familyDrugDeductiblePerPerson" | "familyOutOfPocketLimitPerPerson" | "coinsurance";
         /**
          * @description A date field.
          * @enum {string}

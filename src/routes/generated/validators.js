@@ -402,11 +402,11 @@ function withArticle(type) {
 function counted(limit, unit) {
   return `${limit} ${unit}${limit === 1 ? "" : "s"}`;
 }
-var checkAge = validate912;
-function validate912(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAge = validate937;
+function validate937(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate912.evaluated;
+  const evaluated0 = validate937.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -433,15 +433,15 @@ function validate912(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
   }
-  validate912.errors = vErrors;
+  validate937.errors = vErrors;
   return errors === 0;
 }
-validate912.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkAmount = validate943;
-function validate943(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate937.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkAmount = validate968;
+function validate968(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate943.evaluated;
+  const evaluated0 = validate968.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -467,15 +467,15 @@ function validate943(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate943.errors = vErrors;
+  validate968.errors = vErrors;
   return errors === 0;
 }
-validate943.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkCacheControl = validate913;
-function validate913(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate968.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkCacheControl = validate938;
+function validate938(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate913.evaluated;
+  const evaluated0 = validate938.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -500,16 +500,16 @@ function validate913(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate913.errors = vErrors;
+  validate938.errors = vErrors;
   return errors === 0;
 }
-validate913.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkCacheStatus = validate914;
+validate938.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkCacheStatus = validate939;
 var pattern228 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
-function validate914(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate939(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate914.evaluated;
+  const evaluated0 = validate939.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -535,22 +535,22 @@ function validate914(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate914.errors = vErrors;
+  validate939.errors = vErrors;
   return errors === 0;
 }
-validate914.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkChanges = validate944;
+validate939.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkChanges = validate969;
 var func3 = Object.prototype.hasOwnProperty;
-var schema392 = { type: "object", additionalProperties: false, required: ["position", "revision", "operation", "objectId", "at", "plan"], properties: { position: { $ref: "#/$defs/Position" }, revision: { $ref: "#/$defs/RevisionNumber" }, operation: { type: "string", enum: ["create", "replace", "patch", "delete", "touch"] }, objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, actor: { type: "string" }, statedByClient: { $ref: "#/$defs/StatedByClient" }, at: { type: "string", format: "date-time" }, etag: { $ref: "#/$defs/EntityTag" }, plan: { anyOf: [{ $ref: "#/$defs/Plan" }, { type: "null" }] } } };
+var schema404 = { type: "object", additionalProperties: false, required: ["position", "revision", "operation", "objectId", "at", "plan"], properties: { position: { $ref: "#/$defs/Position" }, revision: { $ref: "#/$defs/RevisionNumber" }, operation: { type: "string", enum: ["create", "replace", "patch", "delete", "touch"] }, objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, actor: { type: "string" }, statedByClient: { $ref: "#/$defs/StatedByClient" }, at: { type: "string", format: "date-time" }, etag: { $ref: "#/$defs/EntityTag" }, plan: { anyOf: [{ $ref: "#/$defs/Plan" }, { type: "null" }] } } };
 var func0 = require_ucs2length().default;
-var func88 = chooseBranch;
+var func91 = chooseBranch;
 var pattern1 = new RegExp("^[A-Za-z0-9._~-]{1,2048}$", "u");
 var pattern0 = new RegExp("^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$", "u");
 var pattern5 = new RegExp("^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$", "u");
 var pattern3 = new RegExp('^"[A-Za-z0-9._~-]{1,64}"$', "u");
 var formats4 = require_formats().fullFormats["date-time"];
-var schema18 = { type: "object", additionalProperties: false, required: ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate"], properties: { planCostShares: { $ref: "#/$defs/MemberCostShare" }, linkedPlanServices: { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { $ref: "#/$defs/PlanService" } } }, _org: { $ref: "#/$defs/Org" }, objectId: { $ref: "#/$defs/ObjectId" }, objectType: { type: "string", const: "plan" }, planType: { type: "string", minLength: 1, maxLength: 64, pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, creationDate: { $ref: "#/$defs/CalendarDate" }, planName: { type: "string", minLength: 1, maxLength: 1000, pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, issuer: { type: "string", minLength: 1, maxLength: 255, pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, validFrom: { $ref: "#/$defs/Day" }, validTo: { $ref: "#/$defs/Day" }, state: { $ref: "#/$defs/State" }, market: { $ref: "#/$defs/Label" }, metalLevel: { $ref: "#/$defs/Label" }, documents: { $ref: "#/$defs/Documents" }, attributes: { $ref: "#/$defs/Attributes" }, premiums: { type: "array", maxItems: 500, if: { minItems: 501 }, else: { items: { $ref: "#/$defs/Premium" } } }, birthCost: { $ref: "#/$defs/Amount" }, diabetesCost: { $ref: "#/$defs/Amount" }, fractureCost: { $ref: "#/$defs/Amount" }, benefits: { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { $ref: "#/$defs/Benefit" } } } } };
-var schema19 = { type: "object", additionalProperties: false, required: ["deductible", "_org", "copay", "objectId", "objectType"], properties: { deductible: { $ref: "#/$defs/Amount" }, copay: { $ref: "#/$defs/Amount" }, _org: { $ref: "#/$defs/Org" }, objectId: { $ref: "#/$defs/ObjectId" }, objectType: { type: "string", const: "membercostshare" }, familyDeductible: { $ref: "#/$defs/Amount" }, drugDeductible: { $ref: "#/$defs/Amount" }, familyDrugDeductible: { $ref: "#/$defs/Amount" }, outOfPocketLimit: { $ref: "#/$defs/Amount" }, familyOutOfPocketLimit: { $ref: "#/$defs/Amount" }, otherTiers: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/PlanTier" } } } } };
+var schema18 = { type: "object", additionalProperties: false, required: ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate"], properties: { planCostShares: { $ref: "#/$defs/MemberCostShare" }, linkedPlanServices: { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { $ref: "#/$defs/PlanService" } } }, _org: { $ref: "#/$defs/Org" }, objectId: { $ref: "#/$defs/ObjectId" }, objectType: { type: "string", const: "plan" }, planType: { type: "string", minLength: 1, maxLength: 64, pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, creationDate: { $ref: "#/$defs/CalendarDate" }, planName: { type: "string", minLength: 1, maxLength: 1000, pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, issuer: { type: "string", minLength: 1, maxLength: 255, pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, validFrom: { $ref: "#/$defs/Day" }, validTo: { $ref: "#/$defs/Day" }, state: { $ref: "#/$defs/State" }, market: { $ref: "#/$defs/Label" }, metalLevel: { $ref: "#/$defs/Label" }, documents: { $ref: "#/$defs/Documents" }, attributes: { $ref: "#/$defs/Attributes" }, premiums: { type: "array", maxItems: 500, if: { minItems: 501 }, else: { items: { $ref: "#/$defs/Premium" } } }, ehbShare: { type: "number", minimum: 0, maximum: 1 }, offeredTo: { type: "string", enum: ["adults", "children"] }, birthCost: { $ref: "#/$defs/Amount" }, diabetesCost: { $ref: "#/$defs/Amount" }, fractureCost: { $ref: "#/$defs/Amount" }, benefits: { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { $ref: "#/$defs/Benefit" } } } } };
+var schema19 = { type: "object", additionalProperties: false, required: ["deductible", "_org", "copay", "objectId", "objectType"], properties: { deductible: { $ref: "#/$defs/Amount" }, copay: { $ref: "#/$defs/Amount" }, _org: { $ref: "#/$defs/Org" }, objectId: { $ref: "#/$defs/ObjectId" }, objectType: { type: "string", const: "membercostshare" }, familyDeductible: { $ref: "#/$defs/Amount" }, drugDeductible: { $ref: "#/$defs/Amount" }, familyDrugDeductible: { $ref: "#/$defs/Amount" }, outOfPocketLimit: { $ref: "#/$defs/Amount" }, familyOutOfPocketLimit: { $ref: "#/$defs/Amount" }, familyDeductiblePerPerson: { $ref: "#/$defs/Amount" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/Amount" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/Amount" }, otherTiers: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/PlanTier" } } } } };
 function validate12(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -816,7 +816,7 @@ function validate11(data, { instancePath = "", parentData, parentDataProperty, r
     }
     for (const key0 of Object.keys(data)) {
       if (!func3.call(schema19.properties, key0)) {
-        const err5 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deductible", "copay", "_org", "objectId", "objectType", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "otherTiers"] }, message: "must NOT have additional properties" };
+        const err5 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deductible", "copay", "_org", "objectId", "objectType", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "otherTiers"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -1080,14 +1080,11 @@ function validate11(data, { instancePath = "", parentData, parentDataProperty, r
         errors++;
       }
     }
-    if (data.otherTiers !== undefined && func3.call(data, "otherTiers")) {
-      let data10 = data.otherTiers;
-      const _errs33 = errors;
-      let valid10 = true;
-      const _errs34 = errors;
-      if (Array.isArray(data10)) {
-        if (data10.length < 11) {
-          const err30 = {};
+    if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
+      let data10 = data.familyDeductiblePerPerson;
+      if (typeof data10 == "number" && isFinite(data10)) {
+        if (data10 < 0 || isNaN(data10)) {
+          const err30 = { instancePath: instancePath + "/familyDeductiblePerPerson", schemaPath: "#/$defs/Amount/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
           if (vErrors === null) {
             vErrors = [err30];
           } else {
@@ -1095,32 +1092,8 @@ function validate11(data, { instancePath = "", parentData, parentDataProperty, r
           }
           errors++;
         }
-      }
-      var _valid0 = _errs34 === errors;
-      errors = _errs33;
-      if (vErrors !== null) {
-        if (_errs33) {
-          vErrors.length = _errs33;
-        } else {
-          vErrors = null;
-        }
-      }
-      if (!_valid0) {
-        const _errs35 = errors;
-        if (Array.isArray(data10)) {
-          const len0 = data10.length;
-          for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate12(data10[i0], { instancePath: instancePath + "/otherTiers/" + i0, parentData: data10, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate12.errors : append(vErrors, validate12.errors);
-              errors = vErrors.length;
-            }
-          }
-        }
-        var _valid0 = _errs35 === errors;
-        valid10 = _valid0;
-      }
-      if (!valid10) {
-        const err31 = { instancePath: instancePath + "/otherTiers", schemaPath: "#/properties/otherTiers/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+      } else {
+        const err31 = { instancePath: instancePath + "/familyDeductiblePerPerson", schemaPath: "#/$defs/Amount/type", keyword: "type", params: { type: "number" }, message: "must be number" };
         if (vErrors === null) {
           vErrors = [err31];
         } else {
@@ -1128,9 +1101,12 @@ function validate11(data, { instancePath = "", parentData, parentDataProperty, r
         }
         errors++;
       }
-      if (Array.isArray(data10)) {
-        if (data10.length > 10) {
-          const err32 = { instancePath: instancePath + "/otherTiers", schemaPath: "#/properties/otherTiers/maxItems", keyword: "maxItems", params: { limit: 10 }, message: "must NOT have more than 10 items" };
+    }
+    if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
+      let data11 = data.familyDrugDeductiblePerPerson;
+      if (typeof data11 == "number" && isFinite(data11)) {
+        if (data11 < 0 || isNaN(data11)) {
+          const err32 = { instancePath: instancePath + "/familyDrugDeductiblePerPerson", schemaPath: "#/$defs/Amount/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
           if (vErrors === null) {
             vErrors = [err32];
           } else {
@@ -1139,7 +1115,7 @@ function validate11(data, { instancePath = "", parentData, parentDataProperty, r
           errors++;
         }
       } else {
-        const err33 = { instancePath: instancePath + "/otherTiers", schemaPath: "#/properties/otherTiers/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err33 = { instancePath: instancePath + "/familyDrugDeductiblePerPerson", schemaPath: "#/$defs/Amount/type", keyword: "type", params: { type: "number" }, message: "must be number" };
         if (vErrors === null) {
           vErrors = [err33];
         } else {
@@ -1148,12 +1124,102 @@ function validate11(data, { instancePath = "", parentData, parentDataProperty, r
         errors++;
       }
     }
+    if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
+      let data12 = data.familyOutOfPocketLimitPerPerson;
+      if (typeof data12 == "number" && isFinite(data12)) {
+        if (data12 < 0 || isNaN(data12)) {
+          const err34 = { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", schemaPath: "#/$defs/Amount/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err34];
+          } else {
+            vErrors.push(err34);
+          }
+          errors++;
+        }
+      } else {
+        const err35 = { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", schemaPath: "#/$defs/Amount/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err35];
+        } else {
+          vErrors.push(err35);
+        }
+        errors++;
+      }
+    }
+    if (data.otherTiers !== undefined && func3.call(data, "otherTiers")) {
+      let data13 = data.otherTiers;
+      const _errs42 = errors;
+      let valid13 = true;
+      const _errs43 = errors;
+      if (Array.isArray(data13)) {
+        if (data13.length < 11) {
+          const err36 = {};
+          if (vErrors === null) {
+            vErrors = [err36];
+          } else {
+            vErrors.push(err36);
+          }
+          errors++;
+        }
+      }
+      var _valid0 = _errs43 === errors;
+      errors = _errs42;
+      if (vErrors !== null) {
+        if (_errs42) {
+          vErrors.length = _errs42;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs44 = errors;
+        if (Array.isArray(data13)) {
+          const len0 = data13.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            if (!validate12(data13[i0], { instancePath: instancePath + "/otherTiers/" + i0, parentData: data13, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate12.errors : append(vErrors, validate12.errors);
+              errors = vErrors.length;
+            }
+          }
+        }
+        var _valid0 = _errs44 === errors;
+        valid13 = _valid0;
+      }
+      if (!valid13) {
+        const err37 = { instancePath: instancePath + "/otherTiers", schemaPath: "#/properties/otherTiers/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err37];
+        } else {
+          vErrors.push(err37);
+        }
+        errors++;
+      }
+      if (Array.isArray(data13)) {
+        if (data13.length > 10) {
+          const err38 = { instancePath: instancePath + "/otherTiers", schemaPath: "#/properties/otherTiers/maxItems", keyword: "maxItems", params: { limit: 10 }, message: "must NOT have more than 10 items" };
+          if (vErrors === null) {
+            vErrors = [err38];
+          } else {
+            vErrors.push(err38);
+          }
+          errors++;
+        }
+      } else {
+        const err39 = { instancePath: instancePath + "/otherTiers", schemaPath: "#/properties/otherTiers/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err39];
+        } else {
+          vErrors.push(err39);
+        }
+        errors++;
+      }
+    }
   } else {
-    const err34 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err40 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err34];
+      vErrors = [err40];
     } else {
-      vErrors.push(err34);
+      vErrors.push(err40);
     }
     errors++;
   }
@@ -1567,7 +1633,7 @@ function validate15(data, { instancePath = "", parentData, parentDataProperty, r
   return errors === 0;
 }
 validate15.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema53 = { type: "object", additionalProperties: false, required: ["ratingArea"], properties: { ratingArea: { type: "integer", minimum: 0, maximum: 9999 }, counties: { type: "array", maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } }, zipCodes: { type: "object", maxProperties: 400, propertyNames: { $ref: "#/$defs/County" }, additionalProperties: { type: "array", minItems: 1, maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "string", minLength: 1, maxLength: 5, pattern: "^[0-9]{1,5}$" } } } }, validFrom: { $ref: "#/$defs/Day" }, validTo: { $ref: "#/$defs/Day" }, prices: { $ref: "#/$defs/AgePrices" }, tobaccoPrices: { $ref: "#/$defs/AgePrices" }, lastAge: { type: "integer", minimum: 0, maximum: 99 }, familyPrices: { type: "object", additionalProperties: false, properties: { adult: { $ref: "#/$defs/MonthlyPrice" }, couple: { $ref: "#/$defs/MonthlyPrice" }, adultAndOneChild: { $ref: "#/$defs/MonthlyPrice" }, adultAndTwoChildren: { $ref: "#/$defs/MonthlyPrice" }, adultAndThreeOrMoreChildren: { $ref: "#/$defs/MonthlyPrice" }, coupleAndOneChild: { $ref: "#/$defs/MonthlyPrice" }, coupleAndTwoChildren: { $ref: "#/$defs/MonthlyPrice" }, coupleAndThreeOrMoreChildren: { $ref: "#/$defs/MonthlyPrice" } } } } };
+var schema56 = { type: "object", additionalProperties: false, required: ["ratingArea"], properties: { ratingArea: { type: "integer", minimum: 0, maximum: 9999 }, counties: { type: "array", maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } }, zipCodes: { type: "object", maxProperties: 400, propertyNames: { $ref: "#/$defs/County" }, additionalProperties: { type: "array", minItems: 1, maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "string", minLength: 1, maxLength: 5, pattern: "^[0-9]{1,5}$" } } } }, validFrom: { $ref: "#/$defs/Day" }, validTo: { $ref: "#/$defs/Day" }, prices: { $ref: "#/$defs/AgePrices" }, tobaccoPrices: { $ref: "#/$defs/AgePrices" }, unknownAges: { $ref: "#/$defs/AgeBands" }, unknownTobaccoAges: { $ref: "#/$defs/AgeBands" }, lastAge: { type: "integer", minimum: 0, maximum: 99 }, familyPrices: { type: "object", additionalProperties: false, properties: { adult: { $ref: "#/$defs/MonthlyPrice" }, couple: { $ref: "#/$defs/MonthlyPrice" }, adultAndOneChild: { $ref: "#/$defs/MonthlyPrice" }, adultAndTwoChildren: { $ref: "#/$defs/MonthlyPrice" }, adultAndThreeOrMoreChildren: { $ref: "#/$defs/MonthlyPrice" }, coupleAndOneChild: { $ref: "#/$defs/MonthlyPrice" }, coupleAndTwoChildren: { $ref: "#/$defs/MonthlyPrice" }, coupleAndThreeOrMoreChildren: { $ref: "#/$defs/MonthlyPrice" } } } } };
 var pattern29 = new RegExp("^[0-9]{5}$", "u");
 var pattern31 = new RegExp("^[0-9]{1,5}$", "u");
 var pattern17 = new RegExp("^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$", "u");
@@ -1707,8 +1773,8 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema53.properties, key0)) {
-        const err1 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["ratingArea", "counties", "zipCodes", "validFrom", "validTo", "prices", "tobaccoPrices", "lastAge", "familyPrices"] }, message: "must NOT have additional properties" };
+      if (!func3.call(schema56.properties, key0)) {
+        const err1 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["ratingArea", "counties", "zipCodes", "validFrom", "validTo", "prices", "tobaccoPrices", "unknownAges", "unknownTobaccoAges", "lastAge", "familyPrices"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err1];
         } else {
@@ -2090,97 +2156,133 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
         errors = vErrors.length;
       }
     }
-    if (data.lastAge !== undefined && func3.call(data, "lastAge")) {
-      let data10 = data.lastAge;
-      if (!(typeof data10 == "number" && (!(data10 % 1) && !isNaN(data10)) && isFinite(data10))) {
-        const err33 = { instancePath: instancePath + "/lastAge", schemaPath: "#/properties/lastAge/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
-        if (vErrors === null) {
-          vErrors = [err33];
+    if (data.unknownAges !== undefined && func3.call(data, "unknownAges")) {
+      let data10 = data.unknownAges;
+      const _errs36 = errors;
+      let valid14 = true;
+      const _errs37 = errors;
+      if (Array.isArray(data10)) {
+        if (data10.length < 52) {
+          const err33 = {};
+          if (vErrors === null) {
+            vErrors = [err33];
+          } else {
+            vErrors.push(err33);
+          }
+          errors++;
+        }
+      }
+      var _valid2 = _errs37 === errors;
+      errors = _errs36;
+      if (vErrors !== null) {
+        if (_errs36) {
+          vErrors.length = _errs36;
         } else {
-          vErrors.push(err33);
+          vErrors = null;
+        }
+      }
+      if (!_valid2) {
+        const _errs38 = errors;
+        if (Array.isArray(data10)) {
+          const len2 = data10.length;
+          for (let i2 = 0;i2 < len2; i2++) {
+            let data11 = data10[i2];
+            if (!(typeof data11 == "number" && (!(data11 % 1) && !isNaN(data11)) && isFinite(data11))) {
+              const err34 = { instancePath: instancePath + "/unknownAges/" + i2, schemaPath: "#/$defs/AgeBands/else/items/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+              if (vErrors === null) {
+                vErrors = [err34];
+              } else {
+                vErrors.push(err34);
+              }
+              errors++;
+            }
+            if (typeof data11 == "number" && isFinite(data11)) {
+              if (data11 > 64 || isNaN(data11)) {
+                const err35 = { instancePath: instancePath + "/unknownAges/" + i2, schemaPath: "#/$defs/AgeBands/else/items/maximum", keyword: "maximum", params: { comparison: "<=", limit: 64 }, message: "must be <= 64" };
+                if (vErrors === null) {
+                  vErrors = [err35];
+                } else {
+                  vErrors.push(err35);
+                }
+                errors++;
+              }
+              if (data11 < 0 || isNaN(data11)) {
+                const err36 = { instancePath: instancePath + "/unknownAges/" + i2, schemaPath: "#/$defs/AgeBands/else/items/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+                if (vErrors === null) {
+                  vErrors = [err36];
+                } else {
+                  vErrors.push(err36);
+                }
+                errors++;
+              }
+            }
+          }
+        }
+        var _valid2 = _errs38 === errors;
+        valid14 = _valid2;
+      }
+      if (!valid14) {
+        const err37 = { instancePath: instancePath + "/unknownAges", schemaPath: "#/$defs/AgeBands/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err37];
+        } else {
+          vErrors.push(err37);
         }
         errors++;
       }
-      if (typeof data10 == "number" && isFinite(data10)) {
-        if (data10 > 99 || isNaN(data10)) {
-          const err34 = { instancePath: instancePath + "/lastAge", schemaPath: "#/properties/lastAge/maximum", keyword: "maximum", params: { comparison: "<=", limit: 99 }, message: "must be <= 99" };
+      if (Array.isArray(data10)) {
+        if (data10.length > 51) {
+          const err38 = { instancePath: instancePath + "/unknownAges", schemaPath: "#/$defs/AgeBands/maxItems", keyword: "maxItems", params: { limit: 51 }, message: "must NOT have more than 51 items" };
           if (vErrors === null) {
-            vErrors = [err34];
+            vErrors = [err38];
           } else {
-            vErrors.push(err34);
+            vErrors.push(err38);
           }
           errors++;
         }
-        if (data10 < 0 || isNaN(data10)) {
-          const err35 = { instancePath: instancePath + "/lastAge", schemaPath: "#/properties/lastAge/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+      } else {
+        const err39 = { instancePath: instancePath + "/unknownAges", schemaPath: "#/$defs/AgeBands/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err39];
+        } else {
+          vErrors.push(err39);
+        }
+        errors++;
+      }
+    }
+    if (data.unknownTobaccoAges !== undefined && func3.call(data, "unknownTobaccoAges")) {
+      let data12 = data.unknownTobaccoAges;
+      const _errs44 = errors;
+      let valid18 = true;
+      const _errs45 = errors;
+      if (Array.isArray(data12)) {
+        if (data12.length < 52) {
+          const err40 = {};
           if (vErrors === null) {
-            vErrors = [err35];
+            vErrors = [err40];
           } else {
-            vErrors.push(err35);
+            vErrors.push(err40);
           }
           errors++;
         }
       }
-    }
-    if (data.familyPrices !== undefined && func3.call(data, "familyPrices")) {
-      let data11 = data.familyPrices;
-      if (data11 && typeof data11 == "object" && !Array.isArray(data11)) {
-        for (const key3 of Object.keys(data11)) {
-          if (!(key3 === "adult" || key3 === "couple" || key3 === "adultAndOneChild" || key3 === "adultAndTwoChildren" || key3 === "adultAndThreeOrMoreChildren" || key3 === "coupleAndOneChild" || key3 === "coupleAndTwoChildren" || key3 === "coupleAndThreeOrMoreChildren")) {
-            const err36 = { instancePath: instancePath + "/familyPrices", schemaPath: "#/properties/familyPrices/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key3, allowed: ["adult", "couple", "adultAndOneChild", "adultAndTwoChildren", "adultAndThreeOrMoreChildren", "coupleAndOneChild", "coupleAndTwoChildren", "coupleAndThreeOrMoreChildren"] }, message: "must NOT have additional properties" };
-            if (vErrors === null) {
-              vErrors = [err36];
-            } else {
-              vErrors.push(err36);
-            }
-            errors++;
-          }
+      var _valid3 = _errs45 === errors;
+      errors = _errs44;
+      if (vErrors !== null) {
+        if (_errs44) {
+          vErrors.length = _errs44;
+        } else {
+          vErrors = null;
         }
-        if (data11.adult !== undefined && func3.call(data11, "adult")) {
-          let data12 = data11.adult;
-          if (typeof data12 == "number" && isFinite(data12)) {
-            if (data12 > 1e5 || isNaN(data12)) {
-              const err37 = { instancePath: instancePath + "/familyPrices/adult", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
-              if (vErrors === null) {
-                vErrors = [err37];
-              } else {
-                vErrors.push(err37);
-              }
-              errors++;
-            }
-            if (data12 < 0 || isNaN(data12)) {
-              const err38 = { instancePath: instancePath + "/familyPrices/adult", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
-              if (vErrors === null) {
-                vErrors = [err38];
-              } else {
-                vErrors.push(err38);
-              }
-              errors++;
-            }
-          } else {
-            const err39 = { instancePath: instancePath + "/familyPrices/adult", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
-            if (vErrors === null) {
-              vErrors = [err39];
-            } else {
-              vErrors.push(err39);
-            }
-            errors++;
-          }
-        }
-        if (data11.couple !== undefined && func3.call(data11, "couple")) {
-          let data13 = data11.couple;
-          if (typeof data13 == "number" && isFinite(data13)) {
-            if (data13 > 1e5 || isNaN(data13)) {
-              const err40 = { instancePath: instancePath + "/familyPrices/couple", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
-              if (vErrors === null) {
-                vErrors = [err40];
-              } else {
-                vErrors.push(err40);
-              }
-              errors++;
-            }
-            if (data13 < 0 || isNaN(data13)) {
-              const err41 = { instancePath: instancePath + "/familyPrices/couple", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+      }
+      if (!_valid3) {
+        const _errs46 = errors;
+        if (Array.isArray(data12)) {
+          const len3 = data12.length;
+          for (let i3 = 0;i3 < len3; i3++) {
+            let data13 = data12[i3];
+            if (!(typeof data13 == "number" && (!(data13 % 1) && !isNaN(data13)) && isFinite(data13))) {
+              const err41 = { instancePath: instancePath + "/unknownTobaccoAges/" + i3, schemaPath: "#/$defs/AgeBands/else/items/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
               if (vErrors === null) {
                 vErrors = [err41];
               } else {
@@ -2188,114 +2290,120 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
               }
               errors++;
             }
+            if (typeof data13 == "number" && isFinite(data13)) {
+              if (data13 > 64 || isNaN(data13)) {
+                const err42 = { instancePath: instancePath + "/unknownTobaccoAges/" + i3, schemaPath: "#/$defs/AgeBands/else/items/maximum", keyword: "maximum", params: { comparison: "<=", limit: 64 }, message: "must be <= 64" };
+                if (vErrors === null) {
+                  vErrors = [err42];
+                } else {
+                  vErrors.push(err42);
+                }
+                errors++;
+              }
+              if (data13 < 0 || isNaN(data13)) {
+                const err43 = { instancePath: instancePath + "/unknownTobaccoAges/" + i3, schemaPath: "#/$defs/AgeBands/else/items/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+                if (vErrors === null) {
+                  vErrors = [err43];
+                } else {
+                  vErrors.push(err43);
+                }
+                errors++;
+              }
+            }
+          }
+        }
+        var _valid3 = _errs46 === errors;
+        valid18 = _valid3;
+      }
+      if (!valid18) {
+        const err44 = { instancePath: instancePath + "/unknownTobaccoAges", schemaPath: "#/$defs/AgeBands/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err44];
+        } else {
+          vErrors.push(err44);
+        }
+        errors++;
+      }
+      if (Array.isArray(data12)) {
+        if (data12.length > 51) {
+          const err45 = { instancePath: instancePath + "/unknownTobaccoAges", schemaPath: "#/$defs/AgeBands/maxItems", keyword: "maxItems", params: { limit: 51 }, message: "must NOT have more than 51 items" };
+          if (vErrors === null) {
+            vErrors = [err45];
           } else {
-            const err42 = { instancePath: instancePath + "/familyPrices/couple", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            vErrors.push(err45);
+          }
+          errors++;
+        }
+      } else {
+        const err46 = { instancePath: instancePath + "/unknownTobaccoAges", schemaPath: "#/$defs/AgeBands/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err46];
+        } else {
+          vErrors.push(err46);
+        }
+        errors++;
+      }
+    }
+    if (data.lastAge !== undefined && func3.call(data, "lastAge")) {
+      let data14 = data.lastAge;
+      if (!(typeof data14 == "number" && (!(data14 % 1) && !isNaN(data14)) && isFinite(data14))) {
+        const err47 = { instancePath: instancePath + "/lastAge", schemaPath: "#/properties/lastAge/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err47];
+        } else {
+          vErrors.push(err47);
+        }
+        errors++;
+      }
+      if (typeof data14 == "number" && isFinite(data14)) {
+        if (data14 > 99 || isNaN(data14)) {
+          const err48 = { instancePath: instancePath + "/lastAge", schemaPath: "#/properties/lastAge/maximum", keyword: "maximum", params: { comparison: "<=", limit: 99 }, message: "must be <= 99" };
+          if (vErrors === null) {
+            vErrors = [err48];
+          } else {
+            vErrors.push(err48);
+          }
+          errors++;
+        }
+        if (data14 < 0 || isNaN(data14)) {
+          const err49 = { instancePath: instancePath + "/lastAge", schemaPath: "#/properties/lastAge/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err49];
+          } else {
+            vErrors.push(err49);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.familyPrices !== undefined && func3.call(data, "familyPrices")) {
+      let data15 = data.familyPrices;
+      if (data15 && typeof data15 == "object" && !Array.isArray(data15)) {
+        for (const key3 of Object.keys(data15)) {
+          if (!(key3 === "adult" || key3 === "couple" || key3 === "adultAndOneChild" || key3 === "adultAndTwoChildren" || key3 === "adultAndThreeOrMoreChildren" || key3 === "coupleAndOneChild" || key3 === "coupleAndTwoChildren" || key3 === "coupleAndThreeOrMoreChildren")) {
+            const err50 = { instancePath: instancePath + "/familyPrices", schemaPath: "#/properties/familyPrices/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key3, allowed: ["adult", "couple", "adultAndOneChild", "adultAndTwoChildren", "adultAndThreeOrMoreChildren", "coupleAndOneChild", "coupleAndTwoChildren", "coupleAndThreeOrMoreChildren"] }, message: "must NOT have additional properties" };
             if (vErrors === null) {
-              vErrors = [err42];
+              vErrors = [err50];
             } else {
-              vErrors.push(err42);
+              vErrors.push(err50);
             }
             errors++;
           }
         }
-        if (data11.adultAndOneChild !== undefined && func3.call(data11, "adultAndOneChild")) {
-          let data14 = data11.adultAndOneChild;
-          if (typeof data14 == "number" && isFinite(data14)) {
-            if (data14 > 1e5 || isNaN(data14)) {
-              const err43 = { instancePath: instancePath + "/familyPrices/adultAndOneChild", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
-              if (vErrors === null) {
-                vErrors = [err43];
-              } else {
-                vErrors.push(err43);
-              }
-              errors++;
-            }
-            if (data14 < 0 || isNaN(data14)) {
-              const err44 = { instancePath: instancePath + "/familyPrices/adultAndOneChild", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
-              if (vErrors === null) {
-                vErrors = [err44];
-              } else {
-                vErrors.push(err44);
-              }
-              errors++;
-            }
-          } else {
-            const err45 = { instancePath: instancePath + "/familyPrices/adultAndOneChild", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
-            if (vErrors === null) {
-              vErrors = [err45];
-            } else {
-              vErrors.push(err45);
-            }
-            errors++;
-          }
-        }
-        if (data11.adultAndTwoChildren !== undefined && func3.call(data11, "adultAndTwoChildren")) {
-          let data15 = data11.adultAndTwoChildren;
-          if (typeof data15 == "number" && isFinite(data15)) {
-            if (data15 > 1e5 || isNaN(data15)) {
-              const err46 = { instancePath: instancePath + "/familyPrices/adultAndTwoChildren", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
-              if (vErrors === null) {
-                vErrors = [err46];
-              } else {
-                vErrors.push(err46);
-              }
-              errors++;
-            }
-            if (data15 < 0 || isNaN(data15)) {
-              const err47 = { instancePath: instancePath + "/familyPrices/adultAndTwoChildren", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
-              if (vErrors === null) {
-                vErrors = [err47];
-              } else {
-                vErrors.push(err47);
-              }
-              errors++;
-            }
-          } else {
-            const err48 = { instancePath: instancePath + "/familyPrices/adultAndTwoChildren", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
-            if (vErrors === null) {
-              vErrors = [err48];
-            } else {
-              vErrors.push(err48);
-            }
-            errors++;
-          }
-        }
-        if (data11.adultAndThreeOrMoreChildren !== undefined && func3.call(data11, "adultAndThreeOrMoreChildren")) {
-          let data16 = data11.adultAndThreeOrMoreChildren;
+        if (data15.adult !== undefined && func3.call(data15, "adult")) {
+          let data16 = data15.adult;
           if (typeof data16 == "number" && isFinite(data16)) {
             if (data16 > 1e5 || isNaN(data16)) {
-              const err49 = { instancePath: instancePath + "/familyPrices/adultAndThreeOrMoreChildren", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
+              const err51 = { instancePath: instancePath + "/familyPrices/adult", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
               if (vErrors === null) {
-                vErrors = [err49];
+                vErrors = [err51];
               } else {
-                vErrors.push(err49);
+                vErrors.push(err51);
               }
               errors++;
             }
             if (data16 < 0 || isNaN(data16)) {
-              const err50 = { instancePath: instancePath + "/familyPrices/adultAndThreeOrMoreChildren", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
-              if (vErrors === null) {
-                vErrors = [err50];
-              } else {
-                vErrors.push(err50);
-              }
-              errors++;
-            }
-          } else {
-            const err51 = { instancePath: instancePath + "/familyPrices/adultAndThreeOrMoreChildren", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
-            if (vErrors === null) {
-              vErrors = [err51];
-            } else {
-              vErrors.push(err51);
-            }
-            errors++;
-          }
-        }
-        if (data11.coupleAndOneChild !== undefined && func3.call(data11, "coupleAndOneChild")) {
-          let data17 = data11.coupleAndOneChild;
-          if (typeof data17 == "number" && isFinite(data17)) {
-            if (data17 > 1e5 || isNaN(data17)) {
-              const err52 = { instancePath: instancePath + "/familyPrices/coupleAndOneChild", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
+              const err52 = { instancePath: instancePath + "/familyPrices/adult", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
               if (vErrors === null) {
                 vErrors = [err52];
               } else {
@@ -2303,30 +2411,30 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data17 < 0 || isNaN(data17)) {
-              const err53 = { instancePath: instancePath + "/familyPrices/coupleAndOneChild", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
-              if (vErrors === null) {
-                vErrors = [err53];
-              } else {
-                vErrors.push(err53);
-              }
-              errors++;
-            }
           } else {
-            const err54 = { instancePath: instancePath + "/familyPrices/coupleAndOneChild", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            const err53 = { instancePath: instancePath + "/familyPrices/adult", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
             if (vErrors === null) {
-              vErrors = [err54];
+              vErrors = [err53];
             } else {
-              vErrors.push(err54);
+              vErrors.push(err53);
             }
             errors++;
           }
         }
-        if (data11.coupleAndTwoChildren !== undefined && func3.call(data11, "coupleAndTwoChildren")) {
-          let data18 = data11.coupleAndTwoChildren;
-          if (typeof data18 == "number" && isFinite(data18)) {
-            if (data18 > 1e5 || isNaN(data18)) {
-              const err55 = { instancePath: instancePath + "/familyPrices/coupleAndTwoChildren", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
+        if (data15.couple !== undefined && func3.call(data15, "couple")) {
+          let data17 = data15.couple;
+          if (typeof data17 == "number" && isFinite(data17)) {
+            if (data17 > 1e5 || isNaN(data17)) {
+              const err54 = { instancePath: instancePath + "/familyPrices/couple", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
+              if (vErrors === null) {
+                vErrors = [err54];
+              } else {
+                vErrors.push(err54);
+              }
+              errors++;
+            }
+            if (data17 < 0 || isNaN(data17)) {
+              const err55 = { instancePath: instancePath + "/familyPrices/couple", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
               if (vErrors === null) {
                 vErrors = [err55];
               } else {
@@ -2334,30 +2442,30 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data18 < 0 || isNaN(data18)) {
-              const err56 = { instancePath: instancePath + "/familyPrices/coupleAndTwoChildren", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
-              if (vErrors === null) {
-                vErrors = [err56];
-              } else {
-                vErrors.push(err56);
-              }
-              errors++;
-            }
           } else {
-            const err57 = { instancePath: instancePath + "/familyPrices/coupleAndTwoChildren", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            const err56 = { instancePath: instancePath + "/familyPrices/couple", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
             if (vErrors === null) {
-              vErrors = [err57];
+              vErrors = [err56];
             } else {
-              vErrors.push(err57);
+              vErrors.push(err56);
             }
             errors++;
           }
         }
-        if (data11.coupleAndThreeOrMoreChildren !== undefined && func3.call(data11, "coupleAndThreeOrMoreChildren")) {
-          let data19 = data11.coupleAndThreeOrMoreChildren;
-          if (typeof data19 == "number" && isFinite(data19)) {
-            if (data19 > 1e5 || isNaN(data19)) {
-              const err58 = { instancePath: instancePath + "/familyPrices/coupleAndThreeOrMoreChildren", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
+        if (data15.adultAndOneChild !== undefined && func3.call(data15, "adultAndOneChild")) {
+          let data18 = data15.adultAndOneChild;
+          if (typeof data18 == "number" && isFinite(data18)) {
+            if (data18 > 1e5 || isNaN(data18)) {
+              const err57 = { instancePath: instancePath + "/familyPrices/adultAndOneChild", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
+              if (vErrors === null) {
+                vErrors = [err57];
+              } else {
+                vErrors.push(err57);
+              }
+              errors++;
+            }
+            if (data18 < 0 || isNaN(data18)) {
+              const err58 = { instancePath: instancePath + "/familyPrices/adultAndOneChild", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
               if (vErrors === null) {
                 vErrors = [err58];
               } else {
@@ -2365,41 +2473,187 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data19 < 0 || isNaN(data19)) {
-              const err59 = { instancePath: instancePath + "/familyPrices/coupleAndThreeOrMoreChildren", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          } else {
+            const err59 = { instancePath: instancePath + "/familyPrices/adultAndOneChild", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            if (vErrors === null) {
+              vErrors = [err59];
+            } else {
+              vErrors.push(err59);
+            }
+            errors++;
+          }
+        }
+        if (data15.adultAndTwoChildren !== undefined && func3.call(data15, "adultAndTwoChildren")) {
+          let data19 = data15.adultAndTwoChildren;
+          if (typeof data19 == "number" && isFinite(data19)) {
+            if (data19 > 1e5 || isNaN(data19)) {
+              const err60 = { instancePath: instancePath + "/familyPrices/adultAndTwoChildren", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
               if (vErrors === null) {
-                vErrors = [err59];
+                vErrors = [err60];
               } else {
-                vErrors.push(err59);
+                vErrors.push(err60);
+              }
+              errors++;
+            }
+            if (data19 < 0 || isNaN(data19)) {
+              const err61 = { instancePath: instancePath + "/familyPrices/adultAndTwoChildren", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+              if (vErrors === null) {
+                vErrors = [err61];
+              } else {
+                vErrors.push(err61);
               }
               errors++;
             }
           } else {
-            const err60 = { instancePath: instancePath + "/familyPrices/coupleAndThreeOrMoreChildren", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            const err62 = { instancePath: instancePath + "/familyPrices/adultAndTwoChildren", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
             if (vErrors === null) {
-              vErrors = [err60];
+              vErrors = [err62];
             } else {
-              vErrors.push(err60);
+              vErrors.push(err62);
+            }
+            errors++;
+          }
+        }
+        if (data15.adultAndThreeOrMoreChildren !== undefined && func3.call(data15, "adultAndThreeOrMoreChildren")) {
+          let data20 = data15.adultAndThreeOrMoreChildren;
+          if (typeof data20 == "number" && isFinite(data20)) {
+            if (data20 > 1e5 || isNaN(data20)) {
+              const err63 = { instancePath: instancePath + "/familyPrices/adultAndThreeOrMoreChildren", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
+              if (vErrors === null) {
+                vErrors = [err63];
+              } else {
+                vErrors.push(err63);
+              }
+              errors++;
+            }
+            if (data20 < 0 || isNaN(data20)) {
+              const err64 = { instancePath: instancePath + "/familyPrices/adultAndThreeOrMoreChildren", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+              if (vErrors === null) {
+                vErrors = [err64];
+              } else {
+                vErrors.push(err64);
+              }
+              errors++;
+            }
+          } else {
+            const err65 = { instancePath: instancePath + "/familyPrices/adultAndThreeOrMoreChildren", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            if (vErrors === null) {
+              vErrors = [err65];
+            } else {
+              vErrors.push(err65);
+            }
+            errors++;
+          }
+        }
+        if (data15.coupleAndOneChild !== undefined && func3.call(data15, "coupleAndOneChild")) {
+          let data21 = data15.coupleAndOneChild;
+          if (typeof data21 == "number" && isFinite(data21)) {
+            if (data21 > 1e5 || isNaN(data21)) {
+              const err66 = { instancePath: instancePath + "/familyPrices/coupleAndOneChild", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
+              if (vErrors === null) {
+                vErrors = [err66];
+              } else {
+                vErrors.push(err66);
+              }
+              errors++;
+            }
+            if (data21 < 0 || isNaN(data21)) {
+              const err67 = { instancePath: instancePath + "/familyPrices/coupleAndOneChild", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+              if (vErrors === null) {
+                vErrors = [err67];
+              } else {
+                vErrors.push(err67);
+              }
+              errors++;
+            }
+          } else {
+            const err68 = { instancePath: instancePath + "/familyPrices/coupleAndOneChild", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            if (vErrors === null) {
+              vErrors = [err68];
+            } else {
+              vErrors.push(err68);
+            }
+            errors++;
+          }
+        }
+        if (data15.coupleAndTwoChildren !== undefined && func3.call(data15, "coupleAndTwoChildren")) {
+          let data22 = data15.coupleAndTwoChildren;
+          if (typeof data22 == "number" && isFinite(data22)) {
+            if (data22 > 1e5 || isNaN(data22)) {
+              const err69 = { instancePath: instancePath + "/familyPrices/coupleAndTwoChildren", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
+              if (vErrors === null) {
+                vErrors = [err69];
+              } else {
+                vErrors.push(err69);
+              }
+              errors++;
+            }
+            if (data22 < 0 || isNaN(data22)) {
+              const err70 = { instancePath: instancePath + "/familyPrices/coupleAndTwoChildren", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+              if (vErrors === null) {
+                vErrors = [err70];
+              } else {
+                vErrors.push(err70);
+              }
+              errors++;
+            }
+          } else {
+            const err71 = { instancePath: instancePath + "/familyPrices/coupleAndTwoChildren", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            if (vErrors === null) {
+              vErrors = [err71];
+            } else {
+              vErrors.push(err71);
+            }
+            errors++;
+          }
+        }
+        if (data15.coupleAndThreeOrMoreChildren !== undefined && func3.call(data15, "coupleAndThreeOrMoreChildren")) {
+          let data23 = data15.coupleAndThreeOrMoreChildren;
+          if (typeof data23 == "number" && isFinite(data23)) {
+            if (data23 > 1e5 || isNaN(data23)) {
+              const err72 = { instancePath: instancePath + "/familyPrices/coupleAndThreeOrMoreChildren", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
+              if (vErrors === null) {
+                vErrors = [err72];
+              } else {
+                vErrors.push(err72);
+              }
+              errors++;
+            }
+            if (data23 < 0 || isNaN(data23)) {
+              const err73 = { instancePath: instancePath + "/familyPrices/coupleAndThreeOrMoreChildren", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+              if (vErrors === null) {
+                vErrors = [err73];
+              } else {
+                vErrors.push(err73);
+              }
+              errors++;
+            }
+          } else {
+            const err74 = { instancePath: instancePath + "/familyPrices/coupleAndThreeOrMoreChildren", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            if (vErrors === null) {
+              vErrors = [err74];
+            } else {
+              vErrors.push(err74);
             }
             errors++;
           }
         }
       } else {
-        const err61 = { instancePath: instancePath + "/familyPrices", schemaPath: "#/properties/familyPrices/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+        const err75 = { instancePath: instancePath + "/familyPrices", schemaPath: "#/properties/familyPrices/type", keyword: "type", params: { type: "object" }, message: "must be object" };
         if (vErrors === null) {
-          vErrors = [err61];
+          vErrors = [err75];
         } else {
-          vErrors.push(err61);
+          vErrors.push(err75);
         }
         errors++;
       }
     }
   } else {
-    const err62 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err76 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err62];
+      vErrors = [err76];
     } else {
-      vErrors.push(err62);
+      vErrors.push(err76);
     }
     errors++;
   }
@@ -2407,9 +2661,9 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
   return errors === 0;
 }
 validate20.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema71 = { type: "object", additionalProperties: false, required: ["_org", "objectId", "objectType", "name", "covered"], properties: { _org: { $ref: "#/$defs/Org" }, objectId: { $ref: "#/$defs/ObjectId" }, objectType: { type: "string", const: "benefit" }, code: { type: "string", maxLength: 64, pattern: "^[a-z0-9][a-z0-9-]*$" }, name: { type: "string", minLength: 1, maxLength: 1000, pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, covered: { type: "boolean" }, copay: { $ref: "#/$defs/Amount" }, coinsurance: { $ref: "#/$defs/Coinsurance" }, per: { $ref: "#/$defs/Per" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, text: { $ref: "#/$defs/PriceText" }, otherTiers: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/BenefitTier" } } }, limit: { type: "object", additionalProperties: false, required: ["quantity", "unit", "period"], properties: { quantity: { type: "number", minimum: 0 }, unit: { type: "string", minLength: 1, maxLength: 64 }, period: { type: "string", minLength: 1, maxLength: 64 } } }, exclusions: { type: "string", maxLength: 20000 }, notes: { type: "string", maxLength: 20000 } } };
-var schema76 = { type: "string", enum: ["visit", "day", "stay", "prescription"] };
-var schema77 = { type: "string", enum: ["no", "first", "also"] };
+var schema76 = { type: "object", additionalProperties: false, required: ["_org", "objectId", "objectType", "name", "covered"], properties: { _org: { $ref: "#/$defs/Org" }, objectId: { $ref: "#/$defs/ObjectId" }, objectType: { type: "string", const: "benefit" }, code: { type: "string", maxLength: 64, pattern: "^[a-z0-9][a-z0-9-]*$" }, name: { type: "string", minLength: 1, maxLength: 1000, pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, covered: { type: "boolean" }, copay: { $ref: "#/$defs/Amount" }, coinsurance: { $ref: "#/$defs/Coinsurance" }, per: { $ref: "#/$defs/Per" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, text: { $ref: "#/$defs/PriceText" }, otherTiers: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/BenefitTier" } } }, limit: { type: "object", additionalProperties: false, required: ["quantity", "unit", "period"], properties: { quantity: { type: "number", minimum: 0 }, unit: { type: "string", minLength: 1, maxLength: 64 }, period: { type: "string", minLength: 1, maxLength: 64 } } }, freeVisits: { type: "integer", minimum: 1, maximum: 1000 }, copayVisits: { type: "integer", minimum: 1, maximum: 1000 }, maxCopayDays: { type: "integer", minimum: 1, maximum: 1000 }, maxCoinsurance: { type: "number", minimum: 0, maximum: 1e6 }, isExcludedFromOutOfPocketLimit: { type: "boolean" }, exclusions: { type: "string", maxLength: 20000 }, notes: { type: "string", maxLength: 20000 } } };
+var schema81 = { type: "string", enum: ["visit", "day", "stay", "prescription"] };
+var schema82 = { type: "string", enum: ["no", "first", "also"] };
 var pattern37 = new RegExp("^[a-z0-9][a-z0-9-]*$", "u");
 function validate26(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -2538,7 +2792,7 @@ function validate26(data, { instancePath = "", parentData, parentDataProperty, r
         errors++;
       }
       if (!(data3 === "visit" || data3 === "day" || data3 === "stay" || data3 === "prescription")) {
-        const err11 = { instancePath: instancePath + "/per", schemaPath: "#/$defs/Per/enum", keyword: "enum", params: { allowedValues: schema76.enum }, message: "must be equal to one of the allowed values" };
+        const err11 = { instancePath: instancePath + "/per", schemaPath: "#/$defs/Per/enum", keyword: "enum", params: { allowedValues: schema81.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -2559,7 +2813,7 @@ function validate26(data, { instancePath = "", parentData, parentDataProperty, r
         errors++;
       }
       if (!(data4 === "no" || data4 === "first" || data4 === "also")) {
-        const err13 = { instancePath: instancePath + "/deductibleApplies", schemaPath: "#/$defs/DeductibleApplies/enum", keyword: "enum", params: { allowedValues: schema77.enum }, message: "must be equal to one of the allowed values" };
+        const err13 = { instancePath: instancePath + "/deductibleApplies", schemaPath: "#/$defs/DeductibleApplies/enum", keyword: "enum", params: { allowedValues: schema82.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -2669,8 +2923,8 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema71.properties, key0)) {
-        const err5 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_org", "objectId", "objectType", "code", "name", "covered", "copay", "coinsurance", "per", "deductibleApplies", "text", "otherTiers", "limit", "exclusions", "notes"] }, message: "must NOT have additional properties" };
+      if (!func3.call(schema76.properties, key0)) {
+        const err5 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_org", "objectId", "objectType", "code", "name", "covered", "copay", "coinsurance", "per", "deductibleApplies", "text", "otherTiers", "limit", "freeVisits", "copayVisits", "maxCopayDays", "maxCoinsurance", "isExcludedFromOutOfPocketLimit", "exclusions", "notes"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -2927,7 +3181,7 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
         errors++;
       }
       if (!(data8 === "visit" || data8 === "day" || data8 === "stay" || data8 === "prescription")) {
-        const err30 = { instancePath: instancePath + "/per", schemaPath: "#/$defs/Per/enum", keyword: "enum", params: { allowedValues: schema76.enum }, message: "must be equal to one of the allowed values" };
+        const err30 = { instancePath: instancePath + "/per", schemaPath: "#/$defs/Per/enum", keyword: "enum", params: { allowedValues: schema81.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err30];
         } else {
@@ -2948,7 +3202,7 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
         errors++;
       }
       if (!(data9 === "no" || data9 === "first" || data9 === "also")) {
-        const err32 = { instancePath: instancePath + "/deductibleApplies", schemaPath: "#/$defs/DeductibleApplies/enum", keyword: "enum", params: { allowedValues: schema77.enum }, message: "must be equal to one of the allowed values" };
+        const err32 = { instancePath: instancePath + "/deductibleApplies", schemaPath: "#/$defs/DeductibleApplies/enum", keyword: "enum", params: { allowedValues: schema82.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err32];
         } else {
@@ -3191,33 +3445,29 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
         errors++;
       }
     }
-    if (data.exclusions !== undefined && func3.call(data, "exclusions")) {
-      let data17 = data.exclusions;
-      if (typeof data17 === "string") {
-        if (data17.length > 20000 && func0(data17) > 20000) {
-          const err53 = { instancePath: instancePath + "/exclusions", schemaPath: "#/properties/exclusions/maxLength", keyword: "maxLength", params: { limit: 20000 }, message: "must NOT have more than 20000 characters" };
-          if (vErrors === null) {
-            vErrors = [err53];
-          } else {
-            vErrors.push(err53);
-          }
-          errors++;
-        }
-      } else {
-        const err54 = { instancePath: instancePath + "/exclusions", schemaPath: "#/properties/exclusions/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+    if (data.freeVisits !== undefined && func3.call(data, "freeVisits")) {
+      let data17 = data.freeVisits;
+      if (!(typeof data17 == "number" && (!(data17 % 1) && !isNaN(data17)) && isFinite(data17))) {
+        const err53 = { instancePath: instancePath + "/freeVisits", schemaPath: "#/properties/freeVisits/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
         if (vErrors === null) {
-          vErrors = [err54];
+          vErrors = [err53];
         } else {
-          vErrors.push(err54);
+          vErrors.push(err53);
         }
         errors++;
       }
-    }
-    if (data.notes !== undefined && func3.call(data, "notes")) {
-      let data18 = data.notes;
-      if (typeof data18 === "string") {
-        if (data18.length > 20000 && func0(data18) > 20000) {
-          const err55 = { instancePath: instancePath + "/notes", schemaPath: "#/properties/notes/maxLength", keyword: "maxLength", params: { limit: 20000 }, message: "must NOT have more than 20000 characters" };
+      if (typeof data17 == "number" && isFinite(data17)) {
+        if (data17 > 1000 || isNaN(data17)) {
+          const err54 = { instancePath: instancePath + "/freeVisits", schemaPath: "#/properties/freeVisits/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1000 }, message: "must be <= 1000" };
+          if (vErrors === null) {
+            vErrors = [err54];
+          } else {
+            vErrors.push(err54);
+          }
+          errors++;
+        }
+        if (data17 < 1 || isNaN(data17)) {
+          const err55 = { instancePath: instancePath + "/freeVisits", schemaPath: "#/properties/freeVisits/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
           if (vErrors === null) {
             vErrors = [err55];
           } else {
@@ -3225,8 +3475,12 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
           }
           errors++;
         }
-      } else {
-        const err56 = { instancePath: instancePath + "/notes", schemaPath: "#/properties/notes/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+      }
+    }
+    if (data.copayVisits !== undefined && func3.call(data, "copayVisits")) {
+      let data18 = data.copayVisits;
+      if (!(typeof data18 == "number" && (!(data18 % 1) && !isNaN(data18)) && isFinite(data18))) {
+        const err56 = { instancePath: instancePath + "/copayVisits", schemaPath: "#/properties/copayVisits/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
         if (vErrors === null) {
           vErrors = [err56];
         } else {
@@ -3234,13 +3488,151 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
         }
         errors++;
       }
+      if (typeof data18 == "number" && isFinite(data18)) {
+        if (data18 > 1000 || isNaN(data18)) {
+          const err57 = { instancePath: instancePath + "/copayVisits", schemaPath: "#/properties/copayVisits/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1000 }, message: "must be <= 1000" };
+          if (vErrors === null) {
+            vErrors = [err57];
+          } else {
+            vErrors.push(err57);
+          }
+          errors++;
+        }
+        if (data18 < 1 || isNaN(data18)) {
+          const err58 = { instancePath: instancePath + "/copayVisits", schemaPath: "#/properties/copayVisits/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
+          if (vErrors === null) {
+            vErrors = [err58];
+          } else {
+            vErrors.push(err58);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.maxCopayDays !== undefined && func3.call(data, "maxCopayDays")) {
+      let data19 = data.maxCopayDays;
+      if (!(typeof data19 == "number" && (!(data19 % 1) && !isNaN(data19)) && isFinite(data19))) {
+        const err59 = { instancePath: instancePath + "/maxCopayDays", schemaPath: "#/properties/maxCopayDays/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err59];
+        } else {
+          vErrors.push(err59);
+        }
+        errors++;
+      }
+      if (typeof data19 == "number" && isFinite(data19)) {
+        if (data19 > 1000 || isNaN(data19)) {
+          const err60 = { instancePath: instancePath + "/maxCopayDays", schemaPath: "#/properties/maxCopayDays/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1000 }, message: "must be <= 1000" };
+          if (vErrors === null) {
+            vErrors = [err60];
+          } else {
+            vErrors.push(err60);
+          }
+          errors++;
+        }
+        if (data19 < 1 || isNaN(data19)) {
+          const err61 = { instancePath: instancePath + "/maxCopayDays", schemaPath: "#/properties/maxCopayDays/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
+          if (vErrors === null) {
+            vErrors = [err61];
+          } else {
+            vErrors.push(err61);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.maxCoinsurance !== undefined && func3.call(data, "maxCoinsurance")) {
+      let data20 = data.maxCoinsurance;
+      if (typeof data20 == "number" && isFinite(data20)) {
+        if (data20 > 1e6 || isNaN(data20)) {
+          const err62 = { instancePath: instancePath + "/maxCoinsurance", schemaPath: "#/properties/maxCoinsurance/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e6 }, message: "must be <= 1000000" };
+          if (vErrors === null) {
+            vErrors = [err62];
+          } else {
+            vErrors.push(err62);
+          }
+          errors++;
+        }
+        if (data20 < 0 || isNaN(data20)) {
+          const err63 = { instancePath: instancePath + "/maxCoinsurance", schemaPath: "#/properties/maxCoinsurance/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err63];
+          } else {
+            vErrors.push(err63);
+          }
+          errors++;
+        }
+      } else {
+        const err64 = { instancePath: instancePath + "/maxCoinsurance", schemaPath: "#/properties/maxCoinsurance/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err64];
+        } else {
+          vErrors.push(err64);
+        }
+        errors++;
+      }
+    }
+    if (data.isExcludedFromOutOfPocketLimit !== undefined && func3.call(data, "isExcludedFromOutOfPocketLimit")) {
+      if (typeof data.isExcludedFromOutOfPocketLimit !== "boolean") {
+        const err65 = { instancePath: instancePath + "/isExcludedFromOutOfPocketLimit", schemaPath: "#/properties/isExcludedFromOutOfPocketLimit/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err65];
+        } else {
+          vErrors.push(err65);
+        }
+        errors++;
+      }
+    }
+    if (data.exclusions !== undefined && func3.call(data, "exclusions")) {
+      let data22 = data.exclusions;
+      if (typeof data22 === "string") {
+        if (data22.length > 20000 && func0(data22) > 20000) {
+          const err66 = { instancePath: instancePath + "/exclusions", schemaPath: "#/properties/exclusions/maxLength", keyword: "maxLength", params: { limit: 20000 }, message: "must NOT have more than 20000 characters" };
+          if (vErrors === null) {
+            vErrors = [err66];
+          } else {
+            vErrors.push(err66);
+          }
+          errors++;
+        }
+      } else {
+        const err67 = { instancePath: instancePath + "/exclusions", schemaPath: "#/properties/exclusions/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err67];
+        } else {
+          vErrors.push(err67);
+        }
+        errors++;
+      }
+    }
+    if (data.notes !== undefined && func3.call(data, "notes")) {
+      let data23 = data.notes;
+      if (typeof data23 === "string") {
+        if (data23.length > 20000 && func0(data23) > 20000) {
+          const err68 = { instancePath: instancePath + "/notes", schemaPath: "#/properties/notes/maxLength", keyword: "maxLength", params: { limit: 20000 }, message: "must NOT have more than 20000 characters" };
+          if (vErrors === null) {
+            vErrors = [err68];
+          } else {
+            vErrors.push(err68);
+          }
+          errors++;
+        }
+      } else {
+        const err69 = { instancePath: instancePath + "/notes", schemaPath: "#/properties/notes/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err69];
+        } else {
+          vErrors.push(err69);
+        }
+        errors++;
+      }
     }
   } else {
-    const err57 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err70 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err57];
+      vErrors = [err70];
     } else {
-      vErrors.push(err57);
+      vErrors.push(err70);
     }
     errors++;
   }
@@ -3253,10 +3645,10 @@ var pattern22 = new RegExp("^[A-Z]{2}$", "u");
 var pattern25 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*$", "u");
 var pattern26 = new RegExp("^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$", "u");
 var pattern28 = new RegExp("^[^\\uD800-\\uDFFF]*$", "u");
-function validate76(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate77(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate76.evaluated;
+  const evaluated0 = validate77.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -3329,7 +3721,7 @@ function validate76(data, { instancePath = "", parentData, parentDataProperty, r
     }
     for (const key0 of Object.keys(data)) {
       if (!func3.call(schema18.properties, key0)) {
-        const err7 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "documents", "attributes", "premiums", "birthCost", "diabetesCost", "fractureCost", "benefits"] }, message: "must NOT have additional properties" };
+        const err7 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "documents", "attributes", "premiums", "ehbShare", "offeredTo", "birthCost", "diabetesCost", "fractureCost", "benefits"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -3605,7 +3997,7 @@ function validate76(data, { instancePath = "", parentData, parentDataProperty, r
       valid7 = valid7 || _valid2;
       const _mark2 = errors;
       if (!valid7) {
-        const _chosen0 = func88(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func91(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs22;
         if (vErrors !== null) {
           if (_errs22) {
@@ -4215,11 +4607,11 @@ function validate76(data, { instancePath = "", parentData, parentDataProperty, r
         errors++;
       }
     }
-    if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      let data22 = data.birthCost;
+    if (data.ehbShare !== undefined && func3.call(data, "ehbShare")) {
+      let data22 = data.ehbShare;
       if (typeof data22 == "number" && isFinite(data22)) {
-        if (data22 < 0 || isNaN(data22)) {
-          const err85 = { instancePath: instancePath + "/birthCost", schemaPath: "#/$defs/Amount/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+        if (data22 > 1 || isNaN(data22)) {
+          const err85 = { instancePath: instancePath + "/ehbShare", schemaPath: "#/properties/ehbShare/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1 }, message: "must be <= 1" };
           if (vErrors === null) {
             vErrors = [err85];
           } else {
@@ -4227,30 +4619,29 @@ function validate76(data, { instancePath = "", parentData, parentDataProperty, r
           }
           errors++;
         }
-      } else {
-        const err86 = { instancePath: instancePath + "/birthCost", schemaPath: "#/$defs/Amount/type", keyword: "type", params: { type: "number" }, message: "must be number" };
-        if (vErrors === null) {
-          vErrors = [err86];
-        } else {
-          vErrors.push(err86);
-        }
-        errors++;
-      }
-    }
-    if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      let data23 = data.diabetesCost;
-      if (typeof data23 == "number" && isFinite(data23)) {
-        if (data23 < 0 || isNaN(data23)) {
-          const err87 = { instancePath: instancePath + "/diabetesCost", schemaPath: "#/$defs/Amount/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+        if (data22 < 0 || isNaN(data22)) {
+          const err86 = { instancePath: instancePath + "/ehbShare", schemaPath: "#/properties/ehbShare/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
           if (vErrors === null) {
-            vErrors = [err87];
+            vErrors = [err86];
           } else {
-            vErrors.push(err87);
+            vErrors.push(err86);
           }
           errors++;
         }
       } else {
-        const err88 = { instancePath: instancePath + "/diabetesCost", schemaPath: "#/$defs/Amount/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        const err87 = { instancePath: instancePath + "/ehbShare", schemaPath: "#/properties/ehbShare/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err87];
+        } else {
+          vErrors.push(err87);
+        }
+        errors++;
+      }
+    }
+    if (data.offeredTo !== undefined && func3.call(data, "offeredTo")) {
+      let data23 = data.offeredTo;
+      if (typeof data23 !== "string") {
+        const err88 = { instancePath: instancePath + "/offeredTo", schemaPath: "#/properties/offeredTo/type", keyword: "type", params: { type: "string" }, message: "must be string" };
         if (vErrors === null) {
           vErrors = [err88];
         } else {
@@ -4258,114 +4649,167 @@ function validate76(data, { instancePath = "", parentData, parentDataProperty, r
         }
         errors++;
       }
+      if (!(data23 === "adults" || data23 === "children")) {
+        const err89 = { instancePath: instancePath + "/offeredTo", schemaPath: "#/properties/offeredTo/enum", keyword: "enum", params: { allowedValues: schema18.properties.offeredTo.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err89];
+        } else {
+          vErrors.push(err89);
+        }
+        errors++;
+      }
     }
-    if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      let data24 = data.fractureCost;
+    if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
+      let data24 = data.birthCost;
       if (typeof data24 == "number" && isFinite(data24)) {
         if (data24 < 0 || isNaN(data24)) {
-          const err89 = { instancePath: instancePath + "/fractureCost", schemaPath: "#/$defs/Amount/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          const err90 = { instancePath: instancePath + "/birthCost", schemaPath: "#/$defs/Amount/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
           if (vErrors === null) {
-            vErrors = [err89];
+            vErrors = [err90];
           } else {
-            vErrors.push(err89);
+            vErrors.push(err90);
           }
           errors++;
         }
       } else {
-        const err90 = { instancePath: instancePath + "/fractureCost", schemaPath: "#/$defs/Amount/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        const err91 = { instancePath: instancePath + "/birthCost", schemaPath: "#/$defs/Amount/type", keyword: "type", params: { type: "number" }, message: "must be number" };
         if (vErrors === null) {
-          vErrors = [err90];
+          vErrors = [err91];
         } else {
-          vErrors.push(err90);
+          vErrors.push(err91);
+        }
+        errors++;
+      }
+    }
+    if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
+      let data25 = data.diabetesCost;
+      if (typeof data25 == "number" && isFinite(data25)) {
+        if (data25 < 0 || isNaN(data25)) {
+          const err92 = { instancePath: instancePath + "/diabetesCost", schemaPath: "#/$defs/Amount/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err92];
+          } else {
+            vErrors.push(err92);
+          }
+          errors++;
+        }
+      } else {
+        const err93 = { instancePath: instancePath + "/diabetesCost", schemaPath: "#/$defs/Amount/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err93];
+        } else {
+          vErrors.push(err93);
+        }
+        errors++;
+      }
+    }
+    if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
+      let data26 = data.fractureCost;
+      if (typeof data26 == "number" && isFinite(data26)) {
+        if (data26 < 0 || isNaN(data26)) {
+          const err94 = { instancePath: instancePath + "/fractureCost", schemaPath: "#/$defs/Amount/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err94];
+          } else {
+            vErrors.push(err94);
+          }
+          errors++;
+        }
+      } else {
+        const err95 = { instancePath: instancePath + "/fractureCost", schemaPath: "#/$defs/Amount/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err95];
+        } else {
+          vErrors.push(err95);
         }
         errors++;
       }
     }
     if (data.benefits !== undefined && func3.call(data, "benefits")) {
-      let data25 = data.benefits;
-      const _errs81 = errors;
+      let data27 = data.benefits;
+      const _errs85 = errors;
       let valid25 = true;
-      const _errs82 = errors;
-      if (Array.isArray(data25)) {
-        if (data25.length < 1001) {
-          const err91 = {};
+      const _errs86 = errors;
+      if (Array.isArray(data27)) {
+        if (data27.length < 1001) {
+          const err96 = {};
           if (vErrors === null) {
-            vErrors = [err91];
+            vErrors = [err96];
           } else {
-            vErrors.push(err91);
+            vErrors.push(err96);
           }
           errors++;
         }
       }
-      var _valid4 = _errs82 === errors;
-      errors = _errs81;
+      var _valid4 = _errs86 === errors;
+      errors = _errs85;
       if (vErrors !== null) {
-        if (_errs81) {
-          vErrors.length = _errs81;
+        if (_errs85) {
+          vErrors.length = _errs85;
         } else {
           vErrors = null;
         }
       }
       if (!_valid4) {
-        const _errs83 = errors;
-        if (Array.isArray(data25)) {
-          const len2 = data25.length;
+        const _errs87 = errors;
+        if (Array.isArray(data27)) {
+          const len2 = data27.length;
           for (let i2 = 0;i2 < len2; i2++) {
-            if (!validate25(data25[i2], { instancePath: instancePath + "/benefits/" + i2, parentData: data25, parentDataProperty: i2, rootData, dynamicAnchors })) {
+            if (!validate25(data27[i2], { instancePath: instancePath + "/benefits/" + i2, parentData: data27, parentDataProperty: i2, rootData, dynamicAnchors })) {
               vErrors = vErrors === null ? validate25.errors : append(vErrors, validate25.errors);
               errors = vErrors.length;
             }
           }
         }
-        var _valid4 = _errs83 === errors;
+        var _valid4 = _errs87 === errors;
         valid25 = _valid4;
       }
       if (!valid25) {
-        const err92 = { instancePath: instancePath + "/benefits", schemaPath: "#/properties/benefits/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        const err97 = { instancePath: instancePath + "/benefits", schemaPath: "#/properties/benefits/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
         if (vErrors === null) {
-          vErrors = [err92];
+          vErrors = [err97];
         } else {
-          vErrors.push(err92);
+          vErrors.push(err97);
         }
         errors++;
       }
-      if (Array.isArray(data25)) {
-        if (data25.length > 1000) {
-          const err93 = { instancePath: instancePath + "/benefits", schemaPath: "#/properties/benefits/maxItems", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" };
+      if (Array.isArray(data27)) {
+        if (data27.length > 1000) {
+          const err98 = { instancePath: instancePath + "/benefits", schemaPath: "#/properties/benefits/maxItems", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" };
           if (vErrors === null) {
-            vErrors = [err93];
+            vErrors = [err98];
           } else {
-            vErrors.push(err93);
+            vErrors.push(err98);
           }
           errors++;
         }
       } else {
-        const err94 = { instancePath: instancePath + "/benefits", schemaPath: "#/properties/benefits/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err99 = { instancePath: instancePath + "/benefits", schemaPath: "#/properties/benefits/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err94];
+          vErrors = [err99];
         } else {
-          vErrors.push(err94);
+          vErrors.push(err99);
         }
         errors++;
       }
     }
   } else {
-    const err95 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err100 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err95];
+      vErrors = [err100];
     } else {
-      vErrors.push(err95);
+      vErrors.push(err100);
     }
     errors++;
   }
-  validate76.errors = vErrors;
+  validate77.errors = vErrors;
   return errors === 0;
 }
-validate76.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate203(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate77.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate204(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate203.evaluated;
+  const evaluated0 = validate204.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -4428,7 +4872,7 @@ function validate203(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema392.properties, key0)) {
+      if (!func3.call(schema404.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["position", "revision", "operation", "objectId", "_org", "actor", "statedByClient", "at", "etag", "plan"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -4504,7 +4948,7 @@ function validate203(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data2 === "create" || data2 === "replace" || data2 === "patch" || data2 === "delete" || data2 === "touch")) {
-        const err13 = { instancePath: instancePath + "/operation", schemaPath: "#/properties/operation/enum", keyword: "enum", params: { allowedValues: schema392.properties.operation.enum }, message: "must be equal to one of the allowed values" };
+        const err13 = { instancePath: instancePath + "/operation", schemaPath: "#/properties/operation/enum", keyword: "enum", params: { allowedValues: schema404.properties.operation.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -4700,8 +5144,8 @@ function validate203(data, { instancePath = "", parentData, parentDataProperty, 
       let valid8 = false;
       const _mark0 = errors;
       const _errs33 = errors;
-      if (!validate76(data11, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate76.errors : append(vErrors, validate76.errors);
+      if (!validate77(data11, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate77.errors : append(vErrors, validate77.errors);
         errors = vErrors.length;
       }
       var _valid0 = _errs33 === errors;
@@ -4721,7 +5165,7 @@ function validate203(data, { instancePath = "", parentData, parentDataProperty, 
       valid8 = valid8 || _valid1;
       const _mark2 = errors;
       if (!valid8) {
-        const _chosen0 = func88(data11, instancePath + "/plan", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func91(data11, instancePath + "/plan", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs32;
         if (vErrors !== null) {
           if (_errs32) {
@@ -4762,14 +5206,14 @@ function validate203(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate203.errors = vErrors;
+  validate204.errors = vErrors;
   return errors === 0;
 }
-validate203.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate945(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate204.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate970(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate945.evaluated;
+  const evaluated0 = validate970.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -4827,8 +5271,8 @@ function validate945(data, { instancePath = "", parentData, parentDataProperty, 
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate203(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate203.errors : append(vErrors, validate203.errors);
+            if (!validate204(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate204.errors : append(vErrors, validate204.errors);
               errors = vErrors.length;
             }
           }
@@ -4874,33 +5318,33 @@ function validate945(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate945.errors = vErrors;
+  validate970.errors = vErrors;
   return errors === 0;
 }
-validate945.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate944(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate970.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate969(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate944.evaluated;
+  const evaluated0 = validate969.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate945(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate945.errors : append(vErrors, validate945.errors);
+  if (!validate970(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate970.errors : append(vErrors, validate970.errors);
     errors = vErrors.length;
   }
-  validate944.errors = vErrors;
+  validate969.errors = vErrors;
   return errors === 0;
 }
-validate944.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkChanges200CacheControl = validate915;
-function validate915(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate969.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkChanges200CacheControl = validate940;
+function validate940(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate915.evaluated;
+  const evaluated0 = validate940.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -4925,15 +5369,15 @@ function validate915(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate915.errors = vErrors;
+  validate940.errors = vErrors;
   return errors === 0;
 }
-validate915.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkChangesLimit = validate916;
-function validate916(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate940.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkChangesLimit = validate941;
+function validate941(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate916.evaluated;
+  const evaluated0 = validate941.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -4969,15 +5413,15 @@ function validate916(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
   }
-  validate916.errors = vErrors;
+  validate941.errors = vErrors;
   return errors === 0;
 }
-validate916.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkCounty = validate948;
-function validate948(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate941.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkCounty = validate973;
+function validate973(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate948.evaluated;
+  const evaluated0 = validate973.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5021,15 +5465,15 @@ function validate948(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate948.errors = vErrors;
+  validate973.errors = vErrors;
   return errors === 0;
 }
-validate948.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkCreatePlanQueryIsDryRun = validate917;
-function validate917(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate973.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkCreatePlanQueryIsDryRun = validate942;
+function validate942(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate917.evaluated;
+  const evaluated0 = validate942.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5045,15 +5489,15 @@ function validate917(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate917.errors = vErrors;
+  validate942.errors = vErrors;
   return errors === 0;
 }
-validate917.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkDay = validate949;
-function validate949(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate942.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkDay = validate974;
+function validate974(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate949.evaluated;
+  const evaluated0 = validate974.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5079,19 +5523,19 @@ function validate949(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate949.errors = vErrors;
+  validate974.errors = vErrors;
   return errors === 0;
 }
-validate949.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkDeadLetter = validate950;
-var schema373 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, message: { $ref: "#/$defs/DeadMessage" } } };
-var schema357 = { type: "string", enum: ["search", "history"] };
-var schema378 = { type: "object", additionalProperties: false, required: ["headers", "encoding", "content"], properties: { messageId: { type: "string" }, contentType: { type: "string" }, headers: { type: "object", additionalProperties: true }, encoding: { type: "string", enum: ["utf-8", "base64"] }, content: { type: "string" } } };
+validate974.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkDeadLetter = validate975;
+var schema385 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, message: { $ref: "#/$defs/DeadMessage" } } };
+var schema369 = { type: "string", enum: ["search", "history"] };
+var schema390 = { type: "object", additionalProperties: false, required: ["headers", "encoding", "content"], properties: { messageId: { type: "string" }, contentType: { type: "string" }, headers: { type: "object", additionalProperties: true }, encoding: { type: "string", enum: ["utf-8", "base64"] }, content: { type: "string" } } };
 var pattern99 = new RegExp("^[0-9a-f]{32}$", "u");
-function validate951(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate976(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate951.evaluated;
+  const evaluated0 = validate976.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5181,7 +5625,7 @@ function validate951(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema373.properties, key0)) {
+      if (!func3.call(schema385.properties, key0)) {
         const err9 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision", "message"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err9];
@@ -5225,7 +5669,7 @@ function validate951(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err13 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema357.enum }, message: "must be equal to one of the allowed values" };
+        const err13 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema369.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -5346,7 +5790,7 @@ function validate951(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err24 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema373.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err24 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema385.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err24];
         } else {
@@ -5514,7 +5958,7 @@ function validate951(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data14 === "utf-8" || data14 === "base64")) {
-            const err40 = { instancePath: instancePath + "/message/encoding", schemaPath: "#/$defs/DeadMessage/properties/encoding/enum", keyword: "enum", params: { allowedValues: schema378.properties.encoding.enum }, message: "must be equal to one of the allowed values" };
+            const err40 = { instancePath: instancePath + "/message/encoding", schemaPath: "#/$defs/DeadMessage/properties/encoding/enum", keyword: "enum", params: { allowedValues: schema390.properties.encoding.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err40];
             } else {
@@ -5553,33 +5997,33 @@ function validate951(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate951.errors = vErrors;
+  validate976.errors = vErrors;
   return errors === 0;
 }
-validate951.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate950(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate976.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate975(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate950.evaluated;
+  const evaluated0 = validate975.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate951(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate951.errors : append(vErrors, validate951.errors);
+  if (!validate976(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate976.errors : append(vErrors, validate976.errors);
     errors = vErrors.length;
   }
-  validate950.errors = vErrors;
+  validate975.errors = vErrors;
   return errors === 0;
 }
-validate950.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkDeadLetterId = validate953;
-function validate953(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate975.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkDeadLetterId = validate978;
+function validate978(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate953.evaluated;
+  const evaluated0 = validate978.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5605,16 +6049,16 @@ function validate953(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate953.errors = vErrors;
+  validate978.errors = vErrors;
   return errors === 0;
 }
-validate953.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkDeadLetterPage = validate954;
-var schema360 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" } } };
-function validate182(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate978.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkDeadLetterPage = validate979;
+var schema372 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" } } };
+function validate183(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate182.evaluated;
+  const evaluated0 = validate183.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5695,7 +6139,7 @@ function validate182(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema360.properties, key0)) {
+      if (!func3.call(schema372.properties, key0)) {
         const err8 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err8];
@@ -5739,7 +6183,7 @@ function validate182(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema357.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema369.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -5860,7 +6304,7 @@ function validate182(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema360.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema372.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err23];
         } else {
@@ -5950,14 +6394,14 @@ function validate182(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate182.errors = vErrors;
+  validate183.errors = vErrors;
   return errors === 0;
 }
-validate182.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate955(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate183.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate980(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate955.evaluated;
+  const evaluated0 = validate980.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -6015,8 +6459,8 @@ function validate955(data, { instancePath = "", parentData, parentDataProperty, 
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate182(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate182.errors : append(vErrors, validate182.errors);
+            if (!validate183(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate183.errors : append(vErrors, validate183.errors);
               errors = vErrors.length;
             }
           }
@@ -6073,33 +6517,33 @@ function validate955(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate955.errors = vErrors;
+  validate980.errors = vErrors;
   return errors === 0;
 }
-validate955.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate954(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate980.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate979(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate954.evaluated;
+  const evaluated0 = validate979.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate955(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate955.errors : append(vErrors, validate955.errors);
+  if (!validate980(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate980.errors : append(vErrors, validate980.errors);
     errors = vErrors.length;
   }
-  validate954.errors = vErrors;
+  validate979.errors = vErrors;
   return errors === 0;
 }
-validate954.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkDeadLetterSummary = validate958;
-function validate959(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate979.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkDeadLetterSummary = validate983;
+function validate984(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate959.evaluated;
+  const evaluated0 = validate984.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -6180,7 +6624,7 @@ function validate959(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema360.properties, key0)) {
+      if (!func3.call(schema372.properties, key0)) {
         const err8 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err8];
@@ -6224,7 +6668,7 @@ function validate959(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema357.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema369.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -6345,7 +6789,7 @@ function validate959(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema360.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema372.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err23];
         } else {
@@ -6435,33 +6879,33 @@ function validate959(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate959.errors = vErrors;
+  validate984.errors = vErrors;
   return errors === 0;
 }
-validate959.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate958(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate984.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate983(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate958.evaluated;
+  const evaluated0 = validate983.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate959(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate959.errors : append(vErrors, validate959.errors);
+  if (!validate984(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate984.errors : append(vErrors, validate984.errors);
     errors = vErrors.length;
   }
-  validate958.errors = vErrors;
+  validate983.errors = vErrors;
   return errors === 0;
 }
-validate958.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkDifference = validate961;
-function validate157(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate983.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkDifference = validate986;
+function validate158(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate157.evaluated;
+  const evaluated0 = validate158.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -6579,14 +7023,14 @@ function validate157(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate157.errors = vErrors;
+  validate158.errors = vErrors;
   return errors === 0;
 }
-validate157.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate962(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate158.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate987(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate962.evaluated;
+  const evaluated0 = validate987.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -6642,14 +7086,14 @@ function validate962(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.from !== undefined && func3.call(data, "from")) {
-      if (!validate157(data.from, { instancePath: instancePath + "/from", parentData: data, parentDataProperty: "from", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate157.errors : append(vErrors, validate157.errors);
+      if (!validate158(data.from, { instancePath: instancePath + "/from", parentData: data, parentDataProperty: "from", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate158.errors : append(vErrors, validate158.errors);
         errors = vErrors.length;
       }
     }
     if (data.to !== undefined && func3.call(data, "to")) {
-      if (!validate157(data.to, { instancePath: instancePath + "/to", parentData: data, parentDataProperty: "to", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate157.errors : append(vErrors, validate157.errors);
+      if (!validate158(data.to, { instancePath: instancePath + "/to", parentData: data, parentDataProperty: "to", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate158.errors : append(vErrors, validate158.errors);
         errors = vErrors.length;
       }
     }
@@ -6779,33 +7223,33 @@ function validate962(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate962.errors = vErrors;
+  validate987.errors = vErrors;
   return errors === 0;
 }
-validate962.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate961(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate987.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate986(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate961.evaluated;
+  const evaluated0 = validate986.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate962(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate962.errors : append(vErrors, validate962.errors);
+  if (!validate987(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate987.errors : append(vErrors, validate987.errors);
     errors = vErrors.length;
   }
-  validate961.errors = vErrors;
+  validate986.errors = vErrors;
   return errors === 0;
 }
-validate961.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkEntityTag = validate966;
-function validate966(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate986.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkEntityTag = validate991;
+function validate991(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate966.evaluated;
+  const evaluated0 = validate991.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -6831,16 +7275,16 @@ function validate966(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate966.errors = vErrors;
+  validate991.errors = vErrors;
   return errors === 0;
 }
-validate966.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkEntityTags = validate967;
+validate991.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkEntityTags = validate992;
 var pattern4 = new RegExp('^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$', "u");
-function validate967(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate992(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate967.evaluated;
+  const evaluated0 = validate992.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -6875,15 +7319,15 @@ function validate967(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate967.errors = vErrors;
+  validate992.errors = vErrors;
   return errors === 0;
 }
-validate967.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkGetPlanQueryAsOf = validate918;
-function validate918(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate992.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkGetPlanQueryAsOf = validate943;
+function validate943(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate918.evaluated;
+  const evaluated0 = validate943.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -6909,16 +7353,16 @@ function validate918(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate918.errors = vErrors;
+  validate943.errors = vErrors;
   return errors === 0;
 }
-validate918.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkHeaderText = validate968;
+validate943.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkHeaderText = validate993;
 var pattern2 = new RegExp("^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$", "u");
-function validate968(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate993(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate968.evaluated;
+  const evaluated0 = validate993.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -6953,15 +7397,15 @@ function validate968(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate968.errors = vErrors;
+  validate993.errors = vErrors;
   return errors === 0;
 }
-validate968.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkHealth = validate969;
-function validate969(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate993.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkHealth = validate994;
+function validate994(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate969.evaluated;
+  const evaluated0 = validate994.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7019,15 +7463,15 @@ function validate969(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate969.errors = vErrors;
+  validate994.errors = vErrors;
   return errors === 0;
 }
-validate969.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkIdempotencyKey = validate919;
-function validate919(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate994.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkIdempotencyKey = validate944;
+function validate944(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate919.evaluated;
+  const evaluated0 = validate944.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7062,15 +7506,15 @@ function validate919(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate919.errors = vErrors;
+  validate944.errors = vErrors;
   return errors === 0;
 }
-validate919.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkIdempotencyReplayed = validate920;
-function validate920(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate944.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkIdempotencyReplayed = validate945;
+function validate945(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate920.evaluated;
+  const evaluated0 = validate945.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7095,16 +7539,16 @@ function validate920(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate920.errors = vErrors;
+  validate945.errors = vErrors;
   return errors === 0;
 }
-validate920.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkImportPlansQueryExisting = validate921;
-var schema836 = { type: "string", enum: ["keep", "replace"] };
-function validate921(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate945.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkImportPlansQueryExisting = validate946;
+var schema854 = { type: "string", enum: ["keep", "replace"] };
+function validate946(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate921.evaluated;
+  const evaluated0 = validate946.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7121,7 +7565,7 @@ function validate921(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "keep" || data === "replace")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema836.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema854.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -7129,16 +7573,16 @@ function validate921(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate921.errors = vErrors;
+  validate946.errors = vErrors;
   return errors === 0;
 }
-validate921.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkIndexing = validate970;
-var schema237 = { type: "object", additionalProperties: false, required: ["objectId", "committed", "searchable", "state"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, committed: { type: "integer", minimum: 1 }, searchable: { type: "integer", minimum: 0 }, state: { type: "string", enum: ["pending", "searchable", "failed"] }, reason: { type: "string" }, timeline: { $ref: "#/$defs/Timeline" }, traceId: { type: "string", pattern: "^[0-9a-f]{32}$" } } };
-function validate971(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate946.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkIndexing = validate995;
+var schema249 = { type: "object", additionalProperties: false, required: ["objectId", "committed", "searchable", "state"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, committed: { type: "integer", minimum: 1 }, searchable: { type: "integer", minimum: 0 }, state: { type: "string", enum: ["pending", "searchable", "failed"] }, reason: { type: "string" }, timeline: { $ref: "#/$defs/Timeline" }, traceId: { type: "string", pattern: "^[0-9a-f]{32}$" } } };
+function validate996(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate971.evaluated;
+  const evaluated0 = validate996.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7291,7 +7735,7 @@ function validate971(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data3 === "pending" || data3 === "searchable" || data3 === "failed")) {
-        const err14 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema237.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err14 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema249.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err14];
         } else {
@@ -7476,34 +7920,34 @@ function validate971(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate971.errors = vErrors;
+  validate996.errors = vErrors;
   return errors === 0;
 }
-validate971.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate970(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate996.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate995(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate970.evaluated;
+  const evaluated0 = validate995.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate971(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate971.errors : append(vErrors, validate971.errors);
+  if (!validate996(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate996.errors : append(vErrors, validate996.errors);
     errors = vErrors.length;
   }
-  validate970.errors = vErrors;
+  validate995.errors = vErrors;
   return errors === 0;
 }
-validate970.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkIndexingState = validate922;
-var schema837 = { type: "string", enum: ["pending", "searchable", "failed"] };
-function validate922(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate995.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkIndexingState = validate947;
+var schema855 = { type: "string", enum: ["pending", "searchable", "failed"] };
+function validate947(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate922.evaluated;
+  const evaluated0 = validate947.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7520,7 +7964,7 @@ function validate922(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "pending" || data === "searchable" || data === "failed")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema837.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema855.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -7528,17 +7972,17 @@ function validate922(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate922.errors = vErrors;
+  validate947.errors = vErrors;
   return errors === 0;
 }
-validate922.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkJsonPatch = validate973;
-var schema197 = { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { anyOf: [{ title: "add, replace or test", type: "object", required: ["op", "path", "value"], properties: { op: { type: "string", enum: ["add", "replace", "test"] }, path: { $ref: "#/$defs/JsonPointer" }, value: {} } }, { title: "remove", type: "object", required: ["op", "path"], properties: { op: { type: "string", const: "remove" }, path: { $ref: "#/$defs/JsonPointer" } } }, { title: "move or copy", type: "object", required: ["op", "from", "path"], properties: { op: { type: "string", enum: ["move", "copy"] }, from: { $ref: "#/$defs/JsonPointer" }, path: { $ref: "#/$defs/JsonPointer" } } }] } } };
+validate947.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkJsonPatch = validate998;
+var schema209 = { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { anyOf: [{ title: "add, replace or test", type: "object", required: ["op", "path", "value"], properties: { op: { type: "string", enum: ["add", "replace", "test"] }, path: { $ref: "#/$defs/JsonPointer" }, value: {} } }, { title: "remove", type: "object", required: ["op", "path"], properties: { op: { type: "string", const: "remove" }, path: { $ref: "#/$defs/JsonPointer" } } }, { title: "move or copy", type: "object", required: ["op", "from", "path"], properties: { op: { type: "string", enum: ["move", "copy"] }, from: { $ref: "#/$defs/JsonPointer" }, path: { $ref: "#/$defs/JsonPointer" } } }] } } };
 var pattern83 = new RegExp("^(?:/(?:[^~/]|~[01])*)*$", "u");
-function validate974(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate999(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate974.evaluated;
+  const evaluated0 = validate999.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7618,7 +8062,7 @@ function validate974(data, { instancePath = "", parentData, parentDataProperty, 
               errors++;
             }
             if (!(data1 === "add" || data1 === "replace" || data1 === "test")) {
-              const err5 = { instancePath: instancePath + "/" + i0 + "/op", schemaPath: "#/else/items/anyOf/0/properties/op/enum", keyword: "enum", params: { allowedValues: schema197.else.items.anyOf[0].properties.op.enum }, message: "must be equal to one of the allowed values" };
+              const err5 = { instancePath: instancePath + "/" + i0 + "/op", schemaPath: "#/else/items/anyOf/0/properties/op/enum", keyword: "enum", params: { allowedValues: schema209.else.items.anyOf[0].properties.op.enum }, message: "must be equal to one of the allowed values" };
               if (vErrors === null) {
                 vErrors = [err5];
               } else {
@@ -7808,7 +8252,7 @@ function validate974(data, { instancePath = "", parentData, parentDataProperty, 
               errors++;
             }
             if (!(data5 === "move" || data5 === "copy")) {
-              const err22 = { instancePath: instancePath + "/" + i0 + "/op", schemaPath: "#/else/items/anyOf/2/properties/op/enum", keyword: "enum", params: { allowedValues: schema197.else.items.anyOf[2].properties.op.enum }, message: "must be equal to one of the allowed values" };
+              const err22 = { instancePath: instancePath + "/" + i0 + "/op", schemaPath: "#/else/items/anyOf/2/properties/op/enum", keyword: "enum", params: { allowedValues: schema209.else.items.anyOf[2].properties.op.enum }, message: "must be equal to one of the allowed values" };
               if (vErrors === null) {
                 vErrors = [err22];
               } else {
@@ -7900,7 +8344,7 @@ function validate974(data, { instancePath = "", parentData, parentDataProperty, 
         valid3 = valid3 || _valid3;
         const _mark3 = errors;
         if (!valid3) {
-          const _chosen0 = func88(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2, _mark3]);
+          const _chosen0 = func91(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2, _mark3]);
           errors = _errs5;
           if (vErrors !== null) {
             if (_errs5) {
@@ -7967,37 +8411,37 @@ function validate974(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate974.errors = vErrors;
+  validate999.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate974.evaluated = { dynamicProps: false, dynamicItems: true };
-function validate973(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate999.evaluated = { dynamicProps: false, dynamicItems: true };
+function validate998(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate973.evaluated;
+  const evaluated0 = validate998.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate974(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate974.errors : append(vErrors, validate974.errors);
+  if (!validate999(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate999.errors : append(vErrors, validate999.errors);
     errors = vErrors.length;
   } else {
-    var items0 = validate974.evaluated.items;
+    var items0 = validate999.evaluated.items;
   }
-  validate973.errors = vErrors;
+  validate998.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate973.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkLimit = validate923;
-function validate923(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate998.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkLimit = validate948;
+function validate948(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate923.evaluated;
+  const evaluated0 = validate948.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8033,15 +8477,15 @@ function validate923(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
   }
-  validate923.errors = vErrors;
+  validate948.errors = vErrors;
   return errors === 0;
 }
-validate923.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkListPlansQueryAge = validate924;
-function validate924(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate948.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkListPlansQueryAge = validate949;
+function validate949(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate924.evaluated;
+  const evaluated0 = validate949.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8142,17 +8586,17 @@ function validate924(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate924.errors = vErrors;
+  validate949.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate924.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryAttribute = validate925;
+validate949.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryAttribute = validate950;
 var pattern229 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
-function validate925(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate950(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate925.evaluated;
+  const evaluated0 = validate950.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8261,17 +8705,17 @@ function validate925(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate925.errors = vErrors;
+  validate950.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate925.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryFacets = validate926;
-var schema841 = { type: "array", maxItems: 6, if: { minItems: 7 }, else: { items: { type: "string", enum: ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
-function validate926(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate950.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryFacets = validate951;
+var schema859 = { type: "array", maxItems: 6, if: { minItems: 7 }, else: { items: { type: "string", enum: ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
+function validate951(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate926.evaluated;
+  const evaluated0 = validate951.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8317,7 +8761,7 @@ function validate926(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "planYear" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "issuer" || data0 === "planType")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema841.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema859.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -8361,17 +8805,17 @@ function validate926(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate926.errors = vErrors;
+  validate951.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate926.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryInclude = validate927;
-var schema842 = { type: "array", maxItems: 2, if: { minItems: 3 }, else: { items: { type: "string", enum: ["plan", "total"] } } };
-function validate927(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate951.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryInclude = validate952;
+var schema860 = { type: "array", maxItems: 2, if: { minItems: 3 }, else: { items: { type: "string", enum: ["plan", "total"] } } };
+function validate952(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate927.evaluated;
+  const evaluated0 = validate952.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8417,7 +8861,7 @@ function validate927(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "plan" || data0 === "total")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema842.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema860.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -8461,16 +8905,16 @@ function validate927(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate927.errors = vErrors;
+  validate952.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate927.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryMarket = validate928;
-function validate928(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate952.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryMarket = validate953;
+function validate953(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate928.evaluated;
+  const evaluated0 = validate953.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8579,16 +9023,16 @@ function validate928(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate928.errors = vErrors;
+  validate953.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate928.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryMetalLevel = validate929;
-function validate929(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate953.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryMetalLevel = validate954;
+function validate954(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate929.evaluated;
+  const evaluated0 = validate954.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8697,16 +9141,16 @@ function validate929(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate929.errors = vErrors;
+  validate954.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate929.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryObjectId = validate930;
-function validate930(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate954.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryObjectId = validate955;
+function validate955(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate930.evaluated;
+  const evaluated0 = validate955.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8815,16 +9259,16 @@ function validate930(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate930.errors = vErrors;
+  validate955.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate930.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryPlanType = validate931;
-function validate931(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate955.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryPlanType = validate956;
+function validate956(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate931.evaluated;
+  const evaluated0 = validate956.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8859,15 +9303,15 @@ function validate931(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate931.errors = vErrors;
+  validate956.errors = vErrors;
   return errors === 0;
 }
-validate931.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkListPlansQueryPlanYear = validate932;
-function validate932(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate956.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkListPlansQueryPlanYear = validate957;
+function validate957(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate932.evaluated;
+  const evaluated0 = validate957.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8968,17 +9412,17 @@ function validate932(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate932.errors = vErrors;
+  validate957.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate932.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQuerySort = validate933;
-var schema851 = { type: "string", enum: ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
-function validate933(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate957.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQuerySort = validate958;
+var schema869 = { type: "string", enum: ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
+function validate958(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate933.evaluated;
+  const evaluated0 = validate958.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8995,7 +9439,7 @@ function validate933(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "objectId" || data === "planType" || data === "-planType" || data === "creationDate" || data === "-creationDate" || data === "planName" || data === "-planName" || data === "deductible" || data === "-deductible" || data === "outOfPocketLimit" || data === "-outOfPocketLimit" || data === "serviceCopay" || data === "-serviceCopay" || data === "premium" || data === "yearWithoutCare" || data === "yearWithDiabetes" || data === "yearAtMost")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema851.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema869.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -9003,15 +9447,15 @@ function validate933(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate933.errors = vErrors;
+  validate958.errors = vErrors;
   return errors === 0;
 }
-validate933.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkListPlansQueryState = validate934;
-function validate934(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate958.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkListPlansQueryState = validate959;
+function validate959(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate934.evaluated;
+  const evaluated0 = validate959.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9102,17 +9546,17 @@ function validate934(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate934.errors = vErrors;
+  validate959.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate934.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryVariant = validate935;
-var schema853 = { type: "string", enum: ["standard"] };
-function validate935(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate959.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryVariant = validate960;
+var schema871 = { type: "string", enum: ["standard"] };
+function validate960(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate935.evaluated;
+  const evaluated0 = validate960.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9129,7 +9573,7 @@ function validate935(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "standard")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema853.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema871.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -9137,15 +9581,15 @@ function validate935(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate935.errors = vErrors;
+  validate960.errors = vErrors;
   return errors === 0;
 }
-validate935.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkListPlansQueryZipCode = validate936;
-function validate936(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate960.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkListPlansQueryZipCode = validate961;
+function validate961(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate936.evaluated;
+  const evaluated0 = validate961.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9189,16 +9633,16 @@ function validate936(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate936.errors = vErrors;
+  validate961.errors = vErrors;
   return errors === 0;
 }
-validate936.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkLocation = validate937;
+validate961.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkLocation = validate962;
 var formats2 = /^(?:[a-z][a-z0-9+\-.]*:)?(?:\/?\/(?:(?:[a-z0-9\-._~!$&'()*+,;=:]|%[0-9a-f]{2})*@)?(?:\[(?:(?:(?:(?:[0-9a-f]{1,4}:){6}|::(?:[0-9a-f]{1,4}:){5}|(?:[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){4}|(?:(?:[0-9a-f]{1,4}:){0,1}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){3}|(?:(?:[0-9a-f]{1,4}:){0,2}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){2}|(?:(?:[0-9a-f]{1,4}:){0,3}[0-9a-f]{1,4})?::[0-9a-f]{1,4}:|(?:(?:[0-9a-f]{1,4}:){0,4}[0-9a-f]{1,4})?::)(?:[0-9a-f]{1,4}:[0-9a-f]{1,4}|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?))|(?:(?:[0-9a-f]{1,4}:){0,5}[0-9a-f]{1,4})?::[0-9a-f]{1,4}|(?:(?:[0-9a-f]{1,4}:){0,6}[0-9a-f]{1,4})?::)|[Vv][0-9a-f]+\.[a-z0-9\-._~!$&'()*+,;=:]+)\]|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?)|(?:[a-z0-9\-._~!$&'"()*+,;=]|%[0-9a-f]{2})*)(?::\d*)?(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*|\/(?:(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?|(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?(?:\?(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?(?:#(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?$/i;
-function validate937(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate962(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate937.evaluated;
+  const evaluated0 = validate962.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9224,16 +9668,16 @@ function validate937(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate937.errors = vErrors;
+  validate962.errors = vErrors;
   return errors === 0;
 }
-validate937.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkMergePatch = validate976;
-var schema195 = { type: "object", additionalProperties: true, properties: { planType: { type: ["string", "null"] }, creationDate: { type: ["string", "null"] }, planName: { type: ["string", "null"] }, issuer: { type: ["string", "null"] }, planYear: { type: ["integer", "null"] }, validFrom: { type: ["string", "null"] }, validTo: { type: ["string", "null"] }, state: { type: ["string", "null"] }, market: { type: ["string", "null"] }, metalLevel: { type: ["string", "null"] }, documents: { type: ["object", "null"], additionalProperties: { type: ["string", "null"] } }, attributes: { type: ["object", "null"], additionalProperties: { type: ["string", "null"] } }, premiums: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } }, birthCost: { type: ["number", "null"] }, diabetesCost: { type: ["number", "null"] }, fractureCost: { type: ["number", "null"] }, planCostShares: { type: ["object", "null"], additionalProperties: true }, linkedPlanServices: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } }, benefits: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } } } };
-function validate976(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate962.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkMergePatch = validate1001;
+var schema207 = { type: "object", additionalProperties: true, properties: { planType: { type: ["string", "null"] }, creationDate: { type: ["string", "null"] }, planName: { type: ["string", "null"] }, issuer: { type: ["string", "null"] }, planYear: { type: ["integer", "null"] }, validFrom: { type: ["string", "null"] }, validTo: { type: ["string", "null"] }, state: { type: ["string", "null"] }, market: { type: ["string", "null"] }, metalLevel: { type: ["string", "null"] }, documents: { type: ["object", "null"], additionalProperties: { type: ["string", "null"] } }, attributes: { type: ["object", "null"], additionalProperties: { type: ["string", "null"] } }, premiums: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } }, ehbShare: { type: ["number", "null"] }, offeredTo: { type: ["string", "null"] }, birthCost: { type: ["number", "null"] }, diabetesCost: { type: ["number", "null"] }, fractureCost: { type: ["number", "null"] }, planCostShares: { type: ["object", "null"], additionalProperties: true }, linkedPlanServices: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } }, benefits: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } } } };
+function validate1001(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate976.evaluated;
+  const evaluated0 = validate1001.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9244,7 +9688,7 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.planType !== undefined && func3.call(data, "planType")) {
       let data0 = data.planType;
       if (typeof data0 !== "string" && data0 !== null) {
-        const err0 = { instancePath: instancePath + "/planType", schemaPath: "components#/$defs/MergePatch/properties/planType/type", keyword: "type", params: { type: schema195.properties.planType.type }, message: "must be string,null" };
+        const err0 = { instancePath: instancePath + "/planType", schemaPath: "components#/$defs/MergePatch/properties/planType/type", keyword: "type", params: { type: schema207.properties.planType.type }, message: "must be string,null" };
         if (vErrors === null) {
           vErrors = [err0];
         } else {
@@ -9256,7 +9700,7 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
       let data1 = data.creationDate;
       if (typeof data1 !== "string" && data1 !== null) {
-        const err1 = { instancePath: instancePath + "/creationDate", schemaPath: "components#/$defs/MergePatch/properties/creationDate/type", keyword: "type", params: { type: schema195.properties.creationDate.type }, message: "must be string,null" };
+        const err1 = { instancePath: instancePath + "/creationDate", schemaPath: "components#/$defs/MergePatch/properties/creationDate/type", keyword: "type", params: { type: schema207.properties.creationDate.type }, message: "must be string,null" };
         if (vErrors === null) {
           vErrors = [err1];
         } else {
@@ -9268,7 +9712,7 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.planName !== undefined && func3.call(data, "planName")) {
       let data2 = data.planName;
       if (typeof data2 !== "string" && data2 !== null) {
-        const err2 = { instancePath: instancePath + "/planName", schemaPath: "components#/$defs/MergePatch/properties/planName/type", keyword: "type", params: { type: schema195.properties.planName.type }, message: "must be string,null" };
+        const err2 = { instancePath: instancePath + "/planName", schemaPath: "components#/$defs/MergePatch/properties/planName/type", keyword: "type", params: { type: schema207.properties.planName.type }, message: "must be string,null" };
         if (vErrors === null) {
           vErrors = [err2];
         } else {
@@ -9280,7 +9724,7 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
       let data3 = data.issuer;
       if (typeof data3 !== "string" && data3 !== null) {
-        const err3 = { instancePath: instancePath + "/issuer", schemaPath: "components#/$defs/MergePatch/properties/issuer/type", keyword: "type", params: { type: schema195.properties.issuer.type }, message: "must be string,null" };
+        const err3 = { instancePath: instancePath + "/issuer", schemaPath: "components#/$defs/MergePatch/properties/issuer/type", keyword: "type", params: { type: schema207.properties.issuer.type }, message: "must be string,null" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -9292,7 +9736,7 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
       let data4 = data.planYear;
       if (!(typeof data4 == "number" && (!(data4 % 1) && !isNaN(data4)) && isFinite(data4)) && data4 !== null) {
-        const err4 = { instancePath: instancePath + "/planYear", schemaPath: "components#/$defs/MergePatch/properties/planYear/type", keyword: "type", params: { type: schema195.properties.planYear.type }, message: "must be integer,null" };
+        const err4 = { instancePath: instancePath + "/planYear", schemaPath: "components#/$defs/MergePatch/properties/planYear/type", keyword: "type", params: { type: schema207.properties.planYear.type }, message: "must be integer,null" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -9304,7 +9748,7 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
       let data5 = data.validFrom;
       if (typeof data5 !== "string" && data5 !== null) {
-        const err5 = { instancePath: instancePath + "/validFrom", schemaPath: "components#/$defs/MergePatch/properties/validFrom/type", keyword: "type", params: { type: schema195.properties.validFrom.type }, message: "must be string,null" };
+        const err5 = { instancePath: instancePath + "/validFrom", schemaPath: "components#/$defs/MergePatch/properties/validFrom/type", keyword: "type", params: { type: schema207.properties.validFrom.type }, message: "must be string,null" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -9316,7 +9760,7 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
       let data6 = data.validTo;
       if (typeof data6 !== "string" && data6 !== null) {
-        const err6 = { instancePath: instancePath + "/validTo", schemaPath: "components#/$defs/MergePatch/properties/validTo/type", keyword: "type", params: { type: schema195.properties.validTo.type }, message: "must be string,null" };
+        const err6 = { instancePath: instancePath + "/validTo", schemaPath: "components#/$defs/MergePatch/properties/validTo/type", keyword: "type", params: { type: schema207.properties.validTo.type }, message: "must be string,null" };
         if (vErrors === null) {
           vErrors = [err6];
         } else {
@@ -9328,7 +9772,7 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.state !== undefined && func3.call(data, "state")) {
       let data7 = data.state;
       if (typeof data7 !== "string" && data7 !== null) {
-        const err7 = { instancePath: instancePath + "/state", schemaPath: "components#/$defs/MergePatch/properties/state/type", keyword: "type", params: { type: schema195.properties.state.type }, message: "must be string,null" };
+        const err7 = { instancePath: instancePath + "/state", schemaPath: "components#/$defs/MergePatch/properties/state/type", keyword: "type", params: { type: schema207.properties.state.type }, message: "must be string,null" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -9340,7 +9784,7 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.market !== undefined && func3.call(data, "market")) {
       let data8 = data.market;
       if (typeof data8 !== "string" && data8 !== null) {
-        const err8 = { instancePath: instancePath + "/market", schemaPath: "components#/$defs/MergePatch/properties/market/type", keyword: "type", params: { type: schema195.properties.market.type }, message: "must be string,null" };
+        const err8 = { instancePath: instancePath + "/market", schemaPath: "components#/$defs/MergePatch/properties/market/type", keyword: "type", params: { type: schema207.properties.market.type }, message: "must be string,null" };
         if (vErrors === null) {
           vErrors = [err8];
         } else {
@@ -9352,7 +9796,7 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
       let data9 = data.metalLevel;
       if (typeof data9 !== "string" && data9 !== null) {
-        const err9 = { instancePath: instancePath + "/metalLevel", schemaPath: "components#/$defs/MergePatch/properties/metalLevel/type", keyword: "type", params: { type: schema195.properties.metalLevel.type }, message: "must be string,null" };
+        const err9 = { instancePath: instancePath + "/metalLevel", schemaPath: "components#/$defs/MergePatch/properties/metalLevel/type", keyword: "type", params: { type: schema207.properties.metalLevel.type }, message: "must be string,null" };
         if (vErrors === null) {
           vErrors = [err9];
         } else {
@@ -9364,7 +9808,7 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.documents !== undefined && func3.call(data, "documents")) {
       let data10 = data.documents;
       if (!(data10 && typeof data10 == "object" && !Array.isArray(data10)) && data10 !== null) {
-        const err10 = { instancePath: instancePath + "/documents", schemaPath: "components#/$defs/MergePatch/properties/documents/type", keyword: "type", params: { type: schema195.properties.documents.type }, message: "must be object,null" };
+        const err10 = { instancePath: instancePath + "/documents", schemaPath: "components#/$defs/MergePatch/properties/documents/type", keyword: "type", params: { type: schema207.properties.documents.type }, message: "must be object,null" };
         if (vErrors === null) {
           vErrors = [err10];
         } else {
@@ -9376,7 +9820,7 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
         for (const key0 of Object.keys(data10)) {
           let data11 = data10[key0];
           if (typeof data11 !== "string" && data11 !== null) {
-            const err11 = { instancePath: instancePath + "/documents/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), schemaPath: "components#/$defs/MergePatch/properties/documents/additionalProperties/type", keyword: "type", params: { type: schema195.properties.documents.additionalProperties.type }, message: "must be string,null" };
+            const err11 = { instancePath: instancePath + "/documents/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), schemaPath: "components#/$defs/MergePatch/properties/documents/additionalProperties/type", keyword: "type", params: { type: schema207.properties.documents.additionalProperties.type }, message: "must be string,null" };
             if (vErrors === null) {
               vErrors = [err11];
             } else {
@@ -9390,7 +9834,7 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.attributes !== undefined && func3.call(data, "attributes")) {
       let data12 = data.attributes;
       if (!(data12 && typeof data12 == "object" && !Array.isArray(data12)) && data12 !== null) {
-        const err12 = { instancePath: instancePath + "/attributes", schemaPath: "components#/$defs/MergePatch/properties/attributes/type", keyword: "type", params: { type: schema195.properties.attributes.type }, message: "must be object,null" };
+        const err12 = { instancePath: instancePath + "/attributes", schemaPath: "components#/$defs/MergePatch/properties/attributes/type", keyword: "type", params: { type: schema207.properties.attributes.type }, message: "must be object,null" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -9402,7 +9846,7 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
         for (const key1 of Object.keys(data12)) {
           let data13 = data12[key1];
           if (typeof data13 !== "string" && data13 !== null) {
-            const err13 = { instancePath: instancePath + "/attributes/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), schemaPath: "components#/$defs/MergePatch/properties/attributes/additionalProperties/type", keyword: "type", params: { type: schema195.properties.attributes.additionalProperties.type }, message: "must be string,null" };
+            const err13 = { instancePath: instancePath + "/attributes/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), schemaPath: "components#/$defs/MergePatch/properties/attributes/additionalProperties/type", keyword: "type", params: { type: schema207.properties.attributes.additionalProperties.type }, message: "must be string,null" };
             if (vErrors === null) {
               vErrors = [err13];
             } else {
@@ -9416,7 +9860,7 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.premiums !== undefined && func3.call(data, "premiums")) {
       let data14 = data.premiums;
       if (!Array.isArray(data14) && data14 !== null) {
-        const err14 = { instancePath: instancePath + "/premiums", schemaPath: "components#/$defs/MergePatch/properties/premiums/type", keyword: "type", params: { type: schema195.properties.premiums.type }, message: "must be array,null" };
+        const err14 = { instancePath: instancePath + "/premiums", schemaPath: "components#/$defs/MergePatch/properties/premiums/type", keyword: "type", params: { type: schema207.properties.premiums.type }, message: "must be array,null" };
         if (vErrors === null) {
           vErrors = [err14];
         } else {
@@ -9488,10 +9932,10 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
         }
       }
     }
-    if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      let data16 = data.birthCost;
+    if (data.ehbShare !== undefined && func3.call(data, "ehbShare")) {
+      let data16 = data.ehbShare;
       if (!(typeof data16 == "number" && isFinite(data16)) && data16 !== null) {
-        const err19 = { instancePath: instancePath + "/birthCost", schemaPath: "components#/$defs/MergePatch/properties/birthCost/type", keyword: "type", params: { type: schema195.properties.birthCost.type }, message: "must be number,null" };
+        const err19 = { instancePath: instancePath + "/ehbShare", schemaPath: "components#/$defs/MergePatch/properties/ehbShare/type", keyword: "type", params: { type: schema207.properties.ehbShare.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err19];
         } else {
@@ -9500,10 +9944,10 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      let data17 = data.diabetesCost;
-      if (!(typeof data17 == "number" && isFinite(data17)) && data17 !== null) {
-        const err20 = { instancePath: instancePath + "/diabetesCost", schemaPath: "components#/$defs/MergePatch/properties/diabetesCost/type", keyword: "type", params: { type: schema195.properties.diabetesCost.type }, message: "must be number,null" };
+    if (data.offeredTo !== undefined && func3.call(data, "offeredTo")) {
+      let data17 = data.offeredTo;
+      if (typeof data17 !== "string" && data17 !== null) {
+        const err20 = { instancePath: instancePath + "/offeredTo", schemaPath: "components#/$defs/MergePatch/properties/offeredTo/type", keyword: "type", params: { type: schema207.properties.offeredTo.type }, message: "must be string,null" };
         if (vErrors === null) {
           vErrors = [err20];
         } else {
@@ -9512,10 +9956,10 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      let data18 = data.fractureCost;
+    if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
+      let data18 = data.birthCost;
       if (!(typeof data18 == "number" && isFinite(data18)) && data18 !== null) {
-        const err21 = { instancePath: instancePath + "/fractureCost", schemaPath: "components#/$defs/MergePatch/properties/fractureCost/type", keyword: "type", params: { type: schema195.properties.fractureCost.type }, message: "must be number,null" };
+        const err21 = { instancePath: instancePath + "/birthCost", schemaPath: "components#/$defs/MergePatch/properties/birthCost/type", keyword: "type", params: { type: schema207.properties.birthCost.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err21];
         } else {
@@ -9524,10 +9968,10 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.planCostShares !== undefined && func3.call(data, "planCostShares")) {
-      let data19 = data.planCostShares;
-      if (!(data19 && typeof data19 == "object" && !Array.isArray(data19)) && data19 !== null) {
-        const err22 = { instancePath: instancePath + "/planCostShares", schemaPath: "components#/$defs/MergePatch/properties/planCostShares/type", keyword: "type", params: { type: schema195.properties.planCostShares.type }, message: "must be object,null" };
+    if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
+      let data19 = data.diabetesCost;
+      if (!(typeof data19 == "number" && isFinite(data19)) && data19 !== null) {
+        const err22 = { instancePath: instancePath + "/diabetesCost", schemaPath: "components#/$defs/MergePatch/properties/diabetesCost/type", keyword: "type", params: { type: schema207.properties.diabetesCost.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err22];
         } else {
@@ -9536,10 +9980,10 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.linkedPlanServices !== undefined && func3.call(data, "linkedPlanServices")) {
-      let data20 = data.linkedPlanServices;
-      if (!Array.isArray(data20) && data20 !== null) {
-        const err23 = { instancePath: instancePath + "/linkedPlanServices", schemaPath: "components#/$defs/MergePatch/properties/linkedPlanServices/type", keyword: "type", params: { type: schema195.properties.linkedPlanServices.type }, message: "must be array,null" };
+    if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
+      let data20 = data.fractureCost;
+      if (!(typeof data20 == "number" && isFinite(data20)) && data20 !== null) {
+        const err23 = { instancePath: instancePath + "/fractureCost", schemaPath: "components#/$defs/MergePatch/properties/fractureCost/type", keyword: "type", params: { type: schema207.properties.fractureCost.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err23];
         } else {
@@ -9547,74 +9991,75 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
-      const _errs52 = errors;
+    }
+    if (data.planCostShares !== undefined && func3.call(data, "planCostShares")) {
+      let data21 = data.planCostShares;
+      if (!(data21 && typeof data21 == "object" && !Array.isArray(data21)) && data21 !== null) {
+        const err24 = { instancePath: instancePath + "/planCostShares", schemaPath: "components#/$defs/MergePatch/properties/planCostShares/type", keyword: "type", params: { type: schema207.properties.planCostShares.type }, message: "must be object,null" };
+        if (vErrors === null) {
+          vErrors = [err24];
+        } else {
+          vErrors.push(err24);
+        }
+        errors++;
+      }
+    }
+    if (data.linkedPlanServices !== undefined && func3.call(data, "linkedPlanServices")) {
+      let data22 = data.linkedPlanServices;
+      if (!Array.isArray(data22) && data22 !== null) {
+        const err25 = { instancePath: instancePath + "/linkedPlanServices", schemaPath: "components#/$defs/MergePatch/properties/linkedPlanServices/type", keyword: "type", params: { type: schema207.properties.linkedPlanServices.type }, message: "must be array,null" };
+        if (vErrors === null) {
+          vErrors = [err25];
+        } else {
+          vErrors.push(err25);
+        }
+        errors++;
+      }
+      const _errs56 = errors;
       let valid7 = true;
-      const _errs53 = errors;
-      if (Array.isArray(data20)) {
-        if (data20.length < 1001) {
-          const err24 = {};
+      const _errs57 = errors;
+      if (Array.isArray(data22)) {
+        if (data22.length < 1001) {
+          const err26 = {};
           if (vErrors === null) {
-            vErrors = [err24];
+            vErrors = [err26];
           } else {
-            vErrors.push(err24);
+            vErrors.push(err26);
           }
           errors++;
         }
       }
-      var _valid1 = _errs53 === errors;
-      errors = _errs52;
+      var _valid1 = _errs57 === errors;
+      errors = _errs56;
       if (vErrors !== null) {
-        if (_errs52) {
-          vErrors.length = _errs52;
+        if (_errs56) {
+          vErrors.length = _errs56;
         } else {
           vErrors = null;
         }
       }
       if (!_valid1) {
-        const _errs54 = errors;
-        if (Array.isArray(data20)) {
-          const len1 = data20.length;
+        const _errs58 = errors;
+        if (Array.isArray(data22)) {
+          const len1 = data22.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            let data21 = data20[i1];
-            if (data21 && typeof data21 == "object" && !Array.isArray(data21)) {} else {
-              const err25 = { instancePath: instancePath + "/linkedPlanServices/" + i1, schemaPath: "components#/$defs/MergePatch/properties/linkedPlanServices/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            let data23 = data22[i1];
+            if (data23 && typeof data23 == "object" && !Array.isArray(data23)) {} else {
+              const err27 = { instancePath: instancePath + "/linkedPlanServices/" + i1, schemaPath: "components#/$defs/MergePatch/properties/linkedPlanServices/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
               if (vErrors === null) {
-                vErrors = [err25];
+                vErrors = [err27];
               } else {
-                vErrors.push(err25);
+                vErrors.push(err27);
               }
               errors++;
             }
           }
         }
-        var _valid1 = _errs54 === errors;
+        var _valid1 = _errs58 === errors;
         valid7 = _valid1;
       }
       if (!valid7) {
-        const err26 = { instancePath: instancePath + "/linkedPlanServices", schemaPath: "components#/$defs/MergePatch/properties/linkedPlanServices/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
-        if (vErrors === null) {
-          vErrors = [err26];
-        } else {
-          vErrors.push(err26);
-        }
-        errors++;
-      }
-      if (Array.isArray(data20)) {
-        if (data20.length > 1000) {
-          const err27 = { instancePath: instancePath + "/linkedPlanServices", schemaPath: "components#/$defs/MergePatch/properties/linkedPlanServices/maxItems", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" };
-          if (vErrors === null) {
-            vErrors = [err27];
-          } else {
-            vErrors.push(err27);
-          }
-          errors++;
-        }
-      }
-    }
-    if (data.benefits !== undefined && func3.call(data, "benefits")) {
-      let data22 = data.benefits;
-      if (!Array.isArray(data22) && data22 !== null) {
-        const err28 = { instancePath: instancePath + "/benefits", schemaPath: "components#/$defs/MergePatch/properties/benefits/type", keyword: "type", params: { type: schema195.properties.benefits.type }, message: "must be array,null" };
+        const err28 = { instancePath: instancePath + "/linkedPlanServices", schemaPath: "components#/$defs/MergePatch/properties/linkedPlanServices/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
         if (vErrors === null) {
           vErrors = [err28];
         } else {
@@ -9622,12 +10067,9 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
-      const _errs60 = errors;
-      let valid10 = true;
-      const _errs61 = errors;
       if (Array.isArray(data22)) {
-        if (data22.length < 1001) {
-          const err29 = {};
+        if (data22.length > 1000) {
+          const err29 = { instancePath: instancePath + "/linkedPlanServices", schemaPath: "components#/$defs/MergePatch/properties/linkedPlanServices/maxItems", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" };
           if (vErrors === null) {
             vErrors = [err29];
           } else {
@@ -9636,74 +10078,100 @@ function validate976(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
       }
-      var _valid2 = _errs61 === errors;
-      errors = _errs60;
+    }
+    if (data.benefits !== undefined && func3.call(data, "benefits")) {
+      let data24 = data.benefits;
+      if (!Array.isArray(data24) && data24 !== null) {
+        const err30 = { instancePath: instancePath + "/benefits", schemaPath: "components#/$defs/MergePatch/properties/benefits/type", keyword: "type", params: { type: schema207.properties.benefits.type }, message: "must be array,null" };
+        if (vErrors === null) {
+          vErrors = [err30];
+        } else {
+          vErrors.push(err30);
+        }
+        errors++;
+      }
+      const _errs64 = errors;
+      let valid10 = true;
+      const _errs65 = errors;
+      if (Array.isArray(data24)) {
+        if (data24.length < 1001) {
+          const err31 = {};
+          if (vErrors === null) {
+            vErrors = [err31];
+          } else {
+            vErrors.push(err31);
+          }
+          errors++;
+        }
+      }
+      var _valid2 = _errs65 === errors;
+      errors = _errs64;
       if (vErrors !== null) {
-        if (_errs60) {
-          vErrors.length = _errs60;
+        if (_errs64) {
+          vErrors.length = _errs64;
         } else {
           vErrors = null;
         }
       }
       if (!_valid2) {
-        const _errs62 = errors;
-        if (Array.isArray(data22)) {
-          const len2 = data22.length;
+        const _errs66 = errors;
+        if (Array.isArray(data24)) {
+          const len2 = data24.length;
           for (let i2 = 0;i2 < len2; i2++) {
-            let data23 = data22[i2];
-            if (data23 && typeof data23 == "object" && !Array.isArray(data23)) {} else {
-              const err30 = { instancePath: instancePath + "/benefits/" + i2, schemaPath: "components#/$defs/MergePatch/properties/benefits/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            let data25 = data24[i2];
+            if (data25 && typeof data25 == "object" && !Array.isArray(data25)) {} else {
+              const err32 = { instancePath: instancePath + "/benefits/" + i2, schemaPath: "components#/$defs/MergePatch/properties/benefits/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
               if (vErrors === null) {
-                vErrors = [err30];
+                vErrors = [err32];
               } else {
-                vErrors.push(err30);
+                vErrors.push(err32);
               }
               errors++;
             }
           }
         }
-        var _valid2 = _errs62 === errors;
+        var _valid2 = _errs66 === errors;
         valid10 = _valid2;
       }
       if (!valid10) {
-        const err31 = { instancePath: instancePath + "/benefits", schemaPath: "components#/$defs/MergePatch/properties/benefits/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        const err33 = { instancePath: instancePath + "/benefits", schemaPath: "components#/$defs/MergePatch/properties/benefits/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
         if (vErrors === null) {
-          vErrors = [err31];
+          vErrors = [err33];
         } else {
-          vErrors.push(err31);
+          vErrors.push(err33);
         }
         errors++;
       }
-      if (Array.isArray(data22)) {
-        if (data22.length > 1000) {
-          const err32 = { instancePath: instancePath + "/benefits", schemaPath: "components#/$defs/MergePatch/properties/benefits/maxItems", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" };
+      if (Array.isArray(data24)) {
+        if (data24.length > 1000) {
+          const err34 = { instancePath: instancePath + "/benefits", schemaPath: "components#/$defs/MergePatch/properties/benefits/maxItems", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" };
           if (vErrors === null) {
-            vErrors = [err32];
+            vErrors = [err34];
           } else {
-            vErrors.push(err32);
+            vErrors.push(err34);
           }
           errors++;
         }
       }
     }
   } else {
-    const err33 = { instancePath, schemaPath: "components#/$defs/MergePatch/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err35 = { instancePath, schemaPath: "components#/$defs/MergePatch/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err33];
+      vErrors = [err35];
     } else {
-      vErrors.push(err33);
+      vErrors.push(err35);
     }
     errors++;
   }
-  validate976.errors = vErrors;
+  validate1001.errors = vErrors;
   return errors === 0;
 }
-validate976.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkMetrics = validate977;
-function validate977(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1001.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkMetrics = validate1002;
+function validate1002(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate977.evaluated;
+  const evaluated0 = validate1002.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9719,15 +10187,15 @@ function validate977(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate977.errors = vErrors;
+  validate1002.errors = vErrors;
   return errors === 0;
 }
-validate977.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkMonthlyPrice = validate978;
-function validate978(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1002.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkMonthlyPrice = validate1003;
+function validate1003(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate978.evaluated;
+  const evaluated0 = validate1003.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9762,15 +10230,15 @@ function validate978(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate978.errors = vErrors;
+  validate1003.errors = vErrors;
   return errors === 0;
 }
-validate978.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkNextLink = validate938;
-function validate938(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1003.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkNextLink = validate963;
+function validate963(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate938.evaluated;
+  const evaluated0 = validate963.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9786,15 +10254,15 @@ function validate938(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate938.errors = vErrors;
+  validate963.errors = vErrors;
   return errors === 0;
 }
-validate938.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkObjectId = validate979;
-function validate979(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate963.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkObjectId = validate1004;
+function validate1004(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate979.evaluated;
+  const evaluated0 = validate1004.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9838,15 +10306,15 @@ function validate979(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate979.errors = vErrors;
+  validate1004.errors = vErrors;
   return errors === 0;
 }
-validate979.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkOrg = validate980;
-function validate980(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1004.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkOrg = validate1005;
+function validate1005(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate980.evaluated;
+  const evaluated0 = validate1005.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9890,18 +10358,18 @@ function validate980(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate980.errors = vErrors;
+  validate1005.errors = vErrors;
   return errors === 0;
 }
-validate980.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkPipeline = validate981;
-var schema332 = { type: "object", additionalProperties: false, required: ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], properties: { observedAt: { type: "string", format: "date-time" }, store: { type: "object", additionalProperties: false, properties: { id: { type: "string" }, refusal: { type: "string" } } }, generation: { type: "string" }, search: { $ref: "#/$defs/Backlog" }, history: { $ref: "#/$defs/Backlog" }, stream: { type: "object", additionalProperties: false, required: ["entries", "bytes", "limitBytes"], properties: { entries: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, oldestAt: { type: "string", format: "date-time" }, newestAt: { type: "string", format: "date-time" } } }, memory: { type: "object", additionalProperties: false, required: ["usedBytes", "warnings"], properties: { usedBytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, warnings: { type: "array", items: { type: "string" } } } }, durability: { type: "object", additionalProperties: false, required: ["evictionPolicy", "appendOnly", "warnings"], properties: { evictionPolicy: { type: "string" }, appendOnly: { type: "boolean" }, fsync: { type: "string" }, replicas: { type: "object", additionalProperties: false, required: ["required", "known"], properties: { required: { type: "integer", minimum: 0 }, known: { type: "integer", minimum: 0 } } }, warnings: { type: "array", items: { type: "string" } } } }, clock: { type: "object", additionalProperties: false, required: ["offsetSeconds", "warnings"], properties: { offsetSeconds: { type: "number" }, warnings: { type: "array", items: { type: "string" } } } }, settings: { type: "object", additionalProperties: false, required: ["warnings"], properties: { warnings: { type: "array", items: { type: "string" } } } }, rebuild: { type: "object", additionalProperties: false, required: ["rebuildId", "state", "plans", "rejected"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejected: { type: "integer", minimum: 0 } } }, relay: { type: "object", additionalProperties: false, properties: { waiting: { type: "integer", minimum: 0 }, oldestAt: { type: "string", format: "date-time" }, oldestAgeSeconds: { type: "number", minimum: 0 } } }, broker: { type: "object", additionalProperties: false, required: ["observedAt", "queues", "deadLetters"], properties: { observedAt: { type: "string", format: "date-time" }, queues: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "messages"], properties: { name: { type: "string" }, messages: { type: "integer", minimum: 0 } } } }, deadLetters: { type: "integer", minimum: 0 } } }, deadLetters: { type: "object", additionalProperties: false, required: ["stored", "bytes", "redriving"], properties: { stored: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, redriving: { type: "integer", minimum: 0 } } }, pauses: { type: "array", items: { type: "object", additionalProperties: false, required: ["process", "part", "reason", "since", "seenAt"], properties: { process: { type: "string" }, part: { type: "string" }, reason: { type: "string" }, since: { type: "string", format: "date-time" }, seenAt: { type: "string", format: "date-time" } } } }, historyLost: { type: "object", additionalProperties: false, required: ["foundAt", "before"], properties: { foundAt: { type: "string", format: "date-time" }, before: { type: "string", format: "date-time" } } }, drift: { type: "object", additionalProperties: false, required: ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], properties: { observedAt: { type: "string", format: "date-time" }, buckets: { type: "integer", minimum: 0 }, plans: { type: "integer", minimum: 0 }, documents: { type: "integer", minimum: 0 }, behind: { type: "integer", minimum: 0 }, repairs: { type: "integer", minimum: 0 } } } } };
-var schema336 = { type: "string", enum: ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
+validate1005.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkPipeline = validate1006;
+var schema344 = { type: "object", additionalProperties: false, required: ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], properties: { observedAt: { type: "string", format: "date-time" }, store: { type: "object", additionalProperties: false, properties: { id: { type: "string" }, refusal: { type: "string" } } }, generation: { type: "string" }, search: { $ref: "#/$defs/Backlog" }, history: { $ref: "#/$defs/Backlog" }, stream: { type: "object", additionalProperties: false, required: ["entries", "bytes", "limitBytes"], properties: { entries: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, oldestAt: { type: "string", format: "date-time" }, newestAt: { type: "string", format: "date-time" } } }, memory: { type: "object", additionalProperties: false, required: ["usedBytes", "warnings"], properties: { usedBytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, warnings: { type: "array", items: { type: "string" } } } }, durability: { type: "object", additionalProperties: false, required: ["evictionPolicy", "appendOnly", "warnings"], properties: { evictionPolicy: { type: "string" }, appendOnly: { type: "boolean" }, fsync: { type: "string" }, replicas: { type: "object", additionalProperties: false, required: ["required", "known"], properties: { required: { type: "integer", minimum: 0 }, known: { type: "integer", minimum: 0 } } }, warnings: { type: "array", items: { type: "string" } } } }, clock: { type: "object", additionalProperties: false, required: ["offsetSeconds", "warnings"], properties: { offsetSeconds: { type: "number" }, warnings: { type: "array", items: { type: "string" } } } }, settings: { type: "object", additionalProperties: false, required: ["warnings"], properties: { warnings: { type: "array", items: { type: "string" } } } }, rebuild: { type: "object", additionalProperties: false, required: ["rebuildId", "state", "plans", "rejected"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejected: { type: "integer", minimum: 0 } } }, relay: { type: "object", additionalProperties: false, properties: { waiting: { type: "integer", minimum: 0 }, oldestAt: { type: "string", format: "date-time" }, oldestAgeSeconds: { type: "number", minimum: 0 } } }, broker: { type: "object", additionalProperties: false, required: ["observedAt", "queues", "deadLetters"], properties: { observedAt: { type: "string", format: "date-time" }, queues: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "messages"], properties: { name: { type: "string" }, messages: { type: "integer", minimum: 0 } } } }, deadLetters: { type: "integer", minimum: 0 } } }, deadLetters: { type: "object", additionalProperties: false, required: ["stored", "bytes", "redriving"], properties: { stored: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, redriving: { type: "integer", minimum: 0 } } }, pauses: { type: "array", items: { type: "object", additionalProperties: false, required: ["process", "part", "reason", "since", "seenAt"], properties: { process: { type: "string" }, part: { type: "string" }, reason: { type: "string" }, since: { type: "string", format: "date-time" }, seenAt: { type: "string", format: "date-time" } } } }, historyLost: { type: "object", additionalProperties: false, required: ["foundAt", "before"], properties: { foundAt: { type: "string", format: "date-time" }, before: { type: "string", format: "date-time" } } }, drift: { type: "object", additionalProperties: false, required: ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], properties: { observedAt: { type: "string", format: "date-time" }, buckets: { type: "integer", minimum: 0 }, plans: { type: "integer", minimum: 0 }, documents: { type: "integer", minimum: 0 }, behind: { type: "integer", minimum: 0 }, repairs: { type: "integer", minimum: 0 } } } } };
+var schema348 = { type: "string", enum: ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
 var pattern112 = new RegExp("^[0-9]{1,16}$", "u");
-function validate982(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1007(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate982.evaluated;
+  const evaluated0 = validate1007.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -10018,7 +10486,7 @@ function validate982(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema332.properties, key0)) {
+      if (!func3.call(schema344.properties, key0)) {
         const err12 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["observedAt", "store", "generation", "search", "history", "stream", "memory", "durability", "clock", "settings", "rebuild", "relay", "broker", "deadLetters", "pauses", "historyLost", "drift"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err12];
@@ -11066,7 +11534,7 @@ function validate982(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data44 === "wanted" || data44 === "filling" || data44 === "auditing" || data44 === "swapping" || data44 === "abandoning" || data44 === "ended")) {
-            const err107 = { instancePath: instancePath + "/rebuild/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema336.enum }, message: "must be equal to one of the allowed values" };
+            const err107 = { instancePath: instancePath + "/rebuild/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema348.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err107];
             } else {
@@ -12063,33 +12531,33 @@ function validate982(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate982.errors = vErrors;
+  validate1007.errors = vErrors;
   return errors === 0;
 }
-validate982.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate981(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1007.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1006(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate981.evaluated;
+  const evaluated0 = validate1006.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate982(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate982.errors : append(vErrors, validate982.errors);
+  if (!validate1007(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1007.errors : append(vErrors, validate1007.errors);
     errors = vErrors.length;
   }
-  validate981.errors = vErrors;
+  validate1006.errors = vErrors;
   return errors === 0;
 }
-validate981.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkPlan = validate984;
-function validate985(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1006.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkPlan = validate1009;
+function validate1010(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate985.evaluated;
+  const evaluated0 = validate1010.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -12162,7 +12630,7 @@ function validate985(data, { instancePath = "", parentData, parentDataProperty, 
     }
     for (const key0 of Object.keys(data)) {
       if (!func3.call(schema18.properties, key0)) {
-        const err7 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "documents", "attributes", "premiums", "birthCost", "diabetesCost", "fractureCost", "benefits"] }, message: "must NOT have additional properties" };
+        const err7 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "documents", "attributes", "premiums", "ehbShare", "offeredTo", "birthCost", "diabetesCost", "fractureCost", "benefits"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -12438,7 +12906,7 @@ function validate985(data, { instancePath = "", parentData, parentDataProperty, 
       valid7 = valid7 || _valid2;
       const _mark2 = errors;
       if (!valid7) {
-        const _chosen0 = func88(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func91(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs22;
         if (vErrors !== null) {
           if (_errs22) {
@@ -13048,11 +13516,11 @@ function validate985(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      let data22 = data.birthCost;
+    if (data.ehbShare !== undefined && func3.call(data, "ehbShare")) {
+      let data22 = data.ehbShare;
       if (typeof data22 == "number" && isFinite(data22)) {
-        if (data22 < 0 || isNaN(data22)) {
-          const err85 = { instancePath: instancePath + "/birthCost", schemaPath: "#/$defs/Amount/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+        if (data22 > 1 || isNaN(data22)) {
+          const err85 = { instancePath: instancePath + "/ehbShare", schemaPath: "#/properties/ehbShare/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1 }, message: "must be <= 1" };
           if (vErrors === null) {
             vErrors = [err85];
           } else {
@@ -13060,30 +13528,29 @@ function validate985(data, { instancePath = "", parentData, parentDataProperty, 
           }
           errors++;
         }
-      } else {
-        const err86 = { instancePath: instancePath + "/birthCost", schemaPath: "#/$defs/Amount/type", keyword: "type", params: { type: "number" }, message: "must be number" };
-        if (vErrors === null) {
-          vErrors = [err86];
-        } else {
-          vErrors.push(err86);
-        }
-        errors++;
-      }
-    }
-    if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      let data23 = data.diabetesCost;
-      if (typeof data23 == "number" && isFinite(data23)) {
-        if (data23 < 0 || isNaN(data23)) {
-          const err87 = { instancePath: instancePath + "/diabetesCost", schemaPath: "#/$defs/Amount/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+        if (data22 < 0 || isNaN(data22)) {
+          const err86 = { instancePath: instancePath + "/ehbShare", schemaPath: "#/properties/ehbShare/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
           if (vErrors === null) {
-            vErrors = [err87];
+            vErrors = [err86];
           } else {
-            vErrors.push(err87);
+            vErrors.push(err86);
           }
           errors++;
         }
       } else {
-        const err88 = { instancePath: instancePath + "/diabetesCost", schemaPath: "#/$defs/Amount/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        const err87 = { instancePath: instancePath + "/ehbShare", schemaPath: "#/properties/ehbShare/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err87];
+        } else {
+          vErrors.push(err87);
+        }
+        errors++;
+      }
+    }
+    if (data.offeredTo !== undefined && func3.call(data, "offeredTo")) {
+      let data23 = data.offeredTo;
+      if (typeof data23 !== "string") {
+        const err88 = { instancePath: instancePath + "/offeredTo", schemaPath: "#/properties/offeredTo/type", keyword: "type", params: { type: "string" }, message: "must be string" };
         if (vErrors === null) {
           vErrors = [err88];
         } else {
@@ -13091,133 +13558,186 @@ function validate985(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
+      if (!(data23 === "adults" || data23 === "children")) {
+        const err89 = { instancePath: instancePath + "/offeredTo", schemaPath: "#/properties/offeredTo/enum", keyword: "enum", params: { allowedValues: schema18.properties.offeredTo.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err89];
+        } else {
+          vErrors.push(err89);
+        }
+        errors++;
+      }
     }
-    if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      let data24 = data.fractureCost;
+    if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
+      let data24 = data.birthCost;
       if (typeof data24 == "number" && isFinite(data24)) {
         if (data24 < 0 || isNaN(data24)) {
-          const err89 = { instancePath: instancePath + "/fractureCost", schemaPath: "#/$defs/Amount/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          const err90 = { instancePath: instancePath + "/birthCost", schemaPath: "#/$defs/Amount/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
           if (vErrors === null) {
-            vErrors = [err89];
+            vErrors = [err90];
           } else {
-            vErrors.push(err89);
+            vErrors.push(err90);
           }
           errors++;
         }
       } else {
-        const err90 = { instancePath: instancePath + "/fractureCost", schemaPath: "#/$defs/Amount/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        const err91 = { instancePath: instancePath + "/birthCost", schemaPath: "#/$defs/Amount/type", keyword: "type", params: { type: "number" }, message: "must be number" };
         if (vErrors === null) {
-          vErrors = [err90];
+          vErrors = [err91];
         } else {
-          vErrors.push(err90);
+          vErrors.push(err91);
+        }
+        errors++;
+      }
+    }
+    if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
+      let data25 = data.diabetesCost;
+      if (typeof data25 == "number" && isFinite(data25)) {
+        if (data25 < 0 || isNaN(data25)) {
+          const err92 = { instancePath: instancePath + "/diabetesCost", schemaPath: "#/$defs/Amount/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err92];
+          } else {
+            vErrors.push(err92);
+          }
+          errors++;
+        }
+      } else {
+        const err93 = { instancePath: instancePath + "/diabetesCost", schemaPath: "#/$defs/Amount/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err93];
+        } else {
+          vErrors.push(err93);
+        }
+        errors++;
+      }
+    }
+    if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
+      let data26 = data.fractureCost;
+      if (typeof data26 == "number" && isFinite(data26)) {
+        if (data26 < 0 || isNaN(data26)) {
+          const err94 = { instancePath: instancePath + "/fractureCost", schemaPath: "#/$defs/Amount/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err94];
+          } else {
+            vErrors.push(err94);
+          }
+          errors++;
+        }
+      } else {
+        const err95 = { instancePath: instancePath + "/fractureCost", schemaPath: "#/$defs/Amount/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err95];
+        } else {
+          vErrors.push(err95);
         }
         errors++;
       }
     }
     if (data.benefits !== undefined && func3.call(data, "benefits")) {
-      let data25 = data.benefits;
-      const _errs81 = errors;
+      let data27 = data.benefits;
+      const _errs85 = errors;
       let valid25 = true;
-      const _errs82 = errors;
-      if (Array.isArray(data25)) {
-        if (data25.length < 1001) {
-          const err91 = {};
+      const _errs86 = errors;
+      if (Array.isArray(data27)) {
+        if (data27.length < 1001) {
+          const err96 = {};
           if (vErrors === null) {
-            vErrors = [err91];
+            vErrors = [err96];
           } else {
-            vErrors.push(err91);
+            vErrors.push(err96);
           }
           errors++;
         }
       }
-      var _valid4 = _errs82 === errors;
-      errors = _errs81;
+      var _valid4 = _errs86 === errors;
+      errors = _errs85;
       if (vErrors !== null) {
-        if (_errs81) {
-          vErrors.length = _errs81;
+        if (_errs85) {
+          vErrors.length = _errs85;
         } else {
           vErrors = null;
         }
       }
       if (!_valid4) {
-        const _errs83 = errors;
-        if (Array.isArray(data25)) {
-          const len2 = data25.length;
+        const _errs87 = errors;
+        if (Array.isArray(data27)) {
+          const len2 = data27.length;
           for (let i2 = 0;i2 < len2; i2++) {
-            if (!validate25(data25[i2], { instancePath: instancePath + "/benefits/" + i2, parentData: data25, parentDataProperty: i2, rootData, dynamicAnchors })) {
+            if (!validate25(data27[i2], { instancePath: instancePath + "/benefits/" + i2, parentData: data27, parentDataProperty: i2, rootData, dynamicAnchors })) {
               vErrors = vErrors === null ? validate25.errors : append(vErrors, validate25.errors);
               errors = vErrors.length;
             }
           }
         }
-        var _valid4 = _errs83 === errors;
+        var _valid4 = _errs87 === errors;
         valid25 = _valid4;
       }
       if (!valid25) {
-        const err92 = { instancePath: instancePath + "/benefits", schemaPath: "#/properties/benefits/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        const err97 = { instancePath: instancePath + "/benefits", schemaPath: "#/properties/benefits/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
         if (vErrors === null) {
-          vErrors = [err92];
+          vErrors = [err97];
         } else {
-          vErrors.push(err92);
+          vErrors.push(err97);
         }
         errors++;
       }
-      if (Array.isArray(data25)) {
-        if (data25.length > 1000) {
-          const err93 = { instancePath: instancePath + "/benefits", schemaPath: "#/properties/benefits/maxItems", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" };
+      if (Array.isArray(data27)) {
+        if (data27.length > 1000) {
+          const err98 = { instancePath: instancePath + "/benefits", schemaPath: "#/properties/benefits/maxItems", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" };
           if (vErrors === null) {
-            vErrors = [err93];
+            vErrors = [err98];
           } else {
-            vErrors.push(err93);
+            vErrors.push(err98);
           }
           errors++;
         }
       } else {
-        const err94 = { instancePath: instancePath + "/benefits", schemaPath: "#/properties/benefits/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err99 = { instancePath: instancePath + "/benefits", schemaPath: "#/properties/benefits/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err94];
+          vErrors = [err99];
         } else {
-          vErrors.push(err94);
+          vErrors.push(err99);
         }
         errors++;
       }
     }
   } else {
-    const err95 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err100 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err95];
+      vErrors = [err100];
     } else {
-      vErrors.push(err95);
+      vErrors.push(err100);
     }
     errors++;
   }
-  validate985.errors = vErrors;
+  validate1010.errors = vErrors;
   return errors === 0;
 }
-validate985.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate984(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1010.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1009(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate984.evaluated;
+  const evaluated0 = validate1009.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate985(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate985.errors : append(vErrors, validate985.errors);
+  if (!validate1010(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1010.errors : append(vErrors, validate1010.errors);
     errors = vErrors.length;
   }
-  validate984.errors = vErrors;
+  validate1009.errors = vErrors;
   return errors === 0;
 }
-validate984.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkPlanMerge = validate991;
-function validate991(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1009.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkPlanMerge = validate1016;
+function validate1016(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate991.evaluated;
+  const evaluated0 = validate1016.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -13233,15 +13753,15 @@ function validate991(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate991.errors = vErrors;
+  validate1016.errors = vErrors;
   return errors === 0;
 }
-validate991.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkPlanObject = validate992;
-function validate993(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1016.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkPlanObject = validate1017;
+function validate1018(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate993.evaluated;
+  const evaluated0 = validate1018.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -13252,8 +13772,8 @@ function validate993(data, { instancePath = "", parentData, parentDataProperty, 
   let valid0 = false;
   const _mark0 = errors;
   const _errs1 = errors;
-  if (!validate76(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate76.errors : append(vErrors, validate76.errors);
+  if (!validate77(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate77.errors : append(vErrors, validate77.errors);
     errors = vErrors.length;
   }
   var _valid0 = _errs1 === errors;
@@ -13315,7 +13835,7 @@ function validate993(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid4;
   const _mark5 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2, _mark3, _mark4, _mark5]);
+    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2, _mark3, _mark4, _mark5]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -13346,38 +13866,38 @@ function validate993(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate993.errors = vErrors;
+  validate1018.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate993.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate992(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1018.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate1017(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate992.evaluated;
+  const evaluated0 = validate1017.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate993(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate993.errors : append(vErrors, validate993.errors);
+  if (!validate1018(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1018.errors : append(vErrors, validate1018.errors);
     errors = vErrors.length;
   } else {
-    var props0 = validate993.evaluated.props;
+    var props0 = validate1018.evaluated.props;
   }
-  validate992.errors = vErrors;
+  validate1017.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate992.evaluated = { dynamicProps: true, dynamicItems: false };
-var checkPlanPage = validate1000;
-var schema246 = { type: "object", additionalProperties: false, required: ["objectId", "_org", "planType", "creationDate", "revision", "etag"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, planType: { type: "string" }, creationDate: { $ref: "#/$defs/CalendarDate" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, planName: { type: "string" }, issuer: { type: "string" }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, state: { type: "string" }, metalLevel: { type: "string" }, deductible: { $ref: "#/$defs/Amount" }, outOfPocketLimit: { $ref: "#/$defs/Amount" }, serviceCopay: { $ref: "#/$defs/Amount" }, coinsurance: { $ref: "#/$defs/Coinsurance" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, premium: { $ref: "#/$defs/Amount" }, yearWithoutCare: { $ref: "#/$defs/Amount" }, yearWithDiabetes: { $ref: "#/$defs/Amount" }, yearAtMost: { $ref: "#/$defs/Amount" }, plan: { $ref: "#/$defs/Plan" }, highlights: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "string" } } } } };
-function validate132(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1017.evaluated = { dynamicProps: true, dynamicItems: false };
+var checkPlanPage = validate1025;
+var schema258 = { type: "object", additionalProperties: false, required: ["objectId", "_org", "planType", "creationDate", "revision", "etag"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, planType: { type: "string" }, creationDate: { $ref: "#/$defs/CalendarDate" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, planName: { type: "string" }, issuer: { type: "string" }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, state: { type: "string" }, metalLevel: { type: "string" }, deductible: { $ref: "#/$defs/Amount" }, outOfPocketLimit: { $ref: "#/$defs/Amount" }, serviceCopay: { $ref: "#/$defs/Amount" }, coinsurance: { $ref: "#/$defs/Coinsurance" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, premium: { $ref: "#/$defs/Amount" }, yearWithoutCare: { $ref: "#/$defs/Amount" }, yearWithDiabetes: { $ref: "#/$defs/Amount" }, yearAtMost: { $ref: "#/$defs/Amount" }, plan: { $ref: "#/$defs/Plan" }, highlights: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "string" } } } } };
+function validate133(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate132.evaluated;
+  const evaluated0 = validate133.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -13440,7 +13960,7 @@ function validate132(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema246.properties, key0)) {
+      if (!func3.call(schema258.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "_org", "planType", "creationDate", "revision", "etag", "planName", "issuer", "planYear", "state", "metalLevel", "deductible", "outOfPocketLimit", "serviceCopay", "coinsurance", "deductibleApplies", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost", "plan", "highlights"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -13593,7 +14113,7 @@ function validate132(data, { instancePath = "", parentData, parentDataProperty, 
       valid4 = valid4 || _valid1;
       const _mark2 = errors;
       if (!valid4) {
-        const _chosen0 = func88(data3, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func91(data3, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs13;
         if (vErrors !== null) {
           if (_errs13) {
@@ -13892,7 +14412,7 @@ function validate132(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data15 === "no" || data15 === "first" || data15 === "also")) {
-        const err46 = { instancePath: instancePath + "/deductibleApplies", schemaPath: "#/$defs/DeductibleApplies/enum", keyword: "enum", params: { allowedValues: schema77.enum }, message: "must be equal to one of the allowed values" };
+        const err46 = { instancePath: instancePath + "/deductibleApplies", schemaPath: "#/$defs/DeductibleApplies/enum", keyword: "enum", params: { allowedValues: schema82.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err46];
         } else {
@@ -13990,8 +14510,8 @@ function validate132(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.plan !== undefined && func3.call(data, "plan")) {
-      if (!validate76(data.plan, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate76.errors : append(vErrors, validate76.errors);
+      if (!validate77(data.plan, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate77.errors : append(vErrors, validate77.errors);
         errors = vErrors.length;
       }
     }
@@ -14077,14 +14597,14 @@ function validate132(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate132.errors = vErrors;
+  validate133.errors = vErrors;
   return errors === 0;
 }
-validate132.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1001(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate133.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1026(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1001.evaluated;
+  const evaluated0 = validate1026.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -14142,8 +14662,8 @@ function validate1001(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate132(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate132.errors : append(vErrors, validate132.errors);
+            if (!validate133(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate133.errors : append(vErrors, validate133.errors);
               errors = vErrors.length;
             }
           }
@@ -15159,33 +15679,33 @@ function validate1001(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1001.errors = vErrors;
+  validate1026.errors = vErrors;
   return errors === 0;
 }
-validate1001.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1000(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1026.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1025(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1000.evaluated;
+  const evaluated0 = validate1025.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1001(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1001.errors : append(vErrors, validate1001.errors);
+  if (!validate1026(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1026.errors : append(vErrors, validate1026.errors);
     errors = vErrors.length;
   }
-  validate1000.errors = vErrors;
+  validate1025.errors = vErrors;
   return errors === 0;
 }
-validate1000.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkPosition = validate1004;
-function validate1004(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1025.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkPosition = validate1029;
+function validate1029(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1004.evaluated;
+  const evaluated0 = validate1029.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -15211,15 +15731,15 @@ function validate1004(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1004.errors = vErrors;
+  validate1029.errors = vErrors;
   return errors === 0;
 }
-validate1004.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkPrefer = validate939;
-function validate939(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1029.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkPrefer = validate964;
+function validate964(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate939.evaluated;
+  const evaluated0 = validate964.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -15245,16 +15765,16 @@ function validate939(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate939.errors = vErrors;
+  validate964.errors = vErrors;
   return errors === 0;
 }
-validate939.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkProblem = validate1005;
+validate964.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkProblem = validate1030;
 var formats0 = require_formats().fullFormats.uri;
-function validate96(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate97(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate96.evaluated;
+  const evaluated0 = validate97.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -15362,14 +15882,14 @@ function validate96(data, { instancePath = "", parentData, parentDataProperty, r
     }
     errors++;
   }
-  validate96.errors = vErrors;
+  validate97.errors = vErrors;
   return errors === 0;
 }
-validate96.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1006(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate97.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1031(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1006.evaluated;
+  const evaluated0 = validate1031.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -15547,8 +16067,8 @@ function validate1006(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data6)) {
         const len0 = data6.length;
         for (let i0 = 0;i0 < len0; i0++) {
-          if (!validate96(data6[i0], { instancePath: instancePath + "/errors/" + i0, parentData: data6, parentDataProperty: i0, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate96.errors : append(vErrors, validate96.errors);
+          if (!validate97(data6[i0], { instancePath: instancePath + "/errors/" + i0, parentData: data6, parentDataProperty: i0, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate97.errors : append(vErrors, validate97.errors);
             errors = vErrors.length;
           }
         }
@@ -15571,34 +16091,34 @@ function validate1006(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1006.errors = vErrors;
+  validate1031.errors = vErrors;
   return errors === 0;
 }
-validate1006.evaluated = { props: { type: true, title: true, status: true, detail: true, instance: true, owner: true, errors: true }, dynamicProps: false, dynamicItems: false };
-function validate1005(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1031.evaluated = { props: { type: true, title: true, status: true, detail: true, instance: true, owner: true, errors: true }, dynamicProps: false, dynamicItems: false };
+function validate1030(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1005.evaluated;
+  const evaluated0 = validate1030.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1006(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1006.errors : append(vErrors, validate1006.errors);
+  if (!validate1031(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1031.errors : append(vErrors, validate1031.errors);
     errors = vErrors.length;
   }
-  validate1005.errors = vErrors;
+  validate1030.errors = vErrors;
   return errors === 0;
 }
-validate1005.evaluated = { props: { type: true, title: true, status: true, detail: true, instance: true, owner: true, errors: true }, dynamicProps: false, dynamicItems: false };
-var checkRebuild = validate1009;
-var schema345 = { type: "object", additionalProperties: false, required: ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, generation: { type: "string" }, mapping: { type: "string" }, startedBy: { $ref: "#/$defs/Actor" }, requestedAt: { type: "string", format: "date-time" }, beganAt: { type: "string", format: "date-time" }, endedAt: { type: "string", format: "date-time" }, outcome: { type: "string", enum: ["finished", "failed", "abandoned"] }, reason: { type: "string" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejections: { type: "object", additionalProperties: false, required: ["count", "isComplete", "items"], properties: { count: { type: "integer", minimum: 0 }, isComplete: { type: "boolean" }, items: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "revision", "reason"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, reason: { type: "string" } } } } } } } } };
-function validate1010(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1030.evaluated = { props: { type: true, title: true, status: true, detail: true, instance: true, owner: true, errors: true }, dynamicProps: false, dynamicItems: false };
+var checkRebuild = validate1034;
+var schema357 = { type: "object", additionalProperties: false, required: ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, generation: { type: "string" }, mapping: { type: "string" }, startedBy: { $ref: "#/$defs/Actor" }, requestedAt: { type: "string", format: "date-time" }, beganAt: { type: "string", format: "date-time" }, endedAt: { type: "string", format: "date-time" }, outcome: { type: "string", enum: ["finished", "failed", "abandoned"] }, reason: { type: "string" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejections: { type: "object", additionalProperties: false, required: ["count", "isComplete", "items"], properties: { count: { type: "integer", minimum: 0 }, isComplete: { type: "boolean" }, items: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "revision", "reason"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, reason: { type: "string" } } } } } } } } };
+function validate1035(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1010.evaluated;
+  const evaluated0 = validate1035.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -15670,7 +16190,7 @@ function validate1010(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema345.properties, key0)) {
+      if (!func3.call(schema357.properties, key0)) {
         const err7 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["rebuildId", "state", "generation", "mapping", "startedBy", "requestedAt", "beganAt", "endedAt", "outcome", "reason", "plans", "rejections"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err7];
@@ -15714,7 +16234,7 @@ function validate1010(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "wanted" || data1 === "filling" || data1 === "auditing" || data1 === "swapping" || data1 === "abandoning" || data1 === "ended")) {
-        const err11 = { instancePath: instancePath + "/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema336.enum }, message: "must be equal to one of the allowed values" };
+        const err11 = { instancePath: instancePath + "/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema348.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -15834,7 +16354,7 @@ function validate1010(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data8 === "finished" || data8 === "failed" || data8 === "abandoned")) {
-        const err22 = { instancePath: instancePath + "/outcome", schemaPath: "#/properties/outcome/enum", keyword: "enum", params: { allowedValues: schema345.properties.outcome.enum }, message: "must be equal to one of the allowed values" };
+        const err22 = { instancePath: instancePath + "/outcome", schemaPath: "#/properties/outcome/enum", keyword: "enum", params: { allowedValues: schema357.properties.outcome.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err22];
         } else {
@@ -16232,33 +16752,33 @@ function validate1010(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1010.errors = vErrors;
+  validate1035.errors = vErrors;
   return errors === 0;
 }
-validate1010.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1009(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1035.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1034(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1009.evaluated;
+  const evaluated0 = validate1034.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1010(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1010.errors : append(vErrors, validate1010.errors);
+  if (!validate1035(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1035.errors : append(vErrors, validate1035.errors);
     errors = vErrors.length;
   }
-  validate1009.errors = vErrors;
+  validate1034.errors = vErrors;
   return errors === 0;
 }
-validate1009.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkRebuildId = validate1012;
-function validate1012(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1034.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkRebuildId = validate1037;
+function validate1037(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1012.evaluated;
+  const evaluated0 = validate1037.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -16284,15 +16804,15 @@ function validate1012(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1012.errors = vErrors;
+  validate1037.errors = vErrors;
   return errors === 0;
 }
-validate1012.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkRedriveCount = validate1013;
-function validate1013(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1037.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkRedriveCount = validate1038;
+function validate1038(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1013.evaluated;
+  const evaluated0 = validate1038.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -16352,15 +16872,15 @@ function validate1013(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1013.errors = vErrors;
+  validate1038.errors = vErrors;
   return errors === 0;
 }
-validate1013.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkRetryAfter = validate940;
-function validate940(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1038.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkRetryAfter = validate965;
+function validate965(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate940.evaluated;
+  const evaluated0 = validate965.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -16387,16 +16907,16 @@ function validate940(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
   }
-  validate940.errors = vErrors;
+  validate965.errors = vErrors;
   return errors === 0;
 }
-validate940.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkRevision = validate1014;
-var schema294 = { type: "string", enum: ["create", "replace", "patch", "delete", "repair"] };
-function validate1015(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate965.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkRevision = validate1039;
+var schema306 = { type: "string", enum: ["create", "replace", "patch", "delete", "repair"] };
+function validate1040(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1015.evaluated;
+  const evaluated0 = validate1040.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -16513,7 +17033,7 @@ function validate1015(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        const err11 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema294.enum }, message: "must be equal to one of the allowed values" };
+        const err11 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema306.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -16618,8 +17138,8 @@ function validate1015(data, { instancePath = "", parentData, parentDataProperty,
       let valid7 = false;
       const _mark0 = errors;
       const _errs26 = errors;
-      if (!validate76(data8, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate76.errors : append(vErrors, validate76.errors);
+      if (!validate77(data8, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate77.errors : append(vErrors, validate77.errors);
         errors = vErrors.length;
       }
       var _valid0 = _errs26 === errors;
@@ -16639,7 +17159,7 @@ function validate1015(data, { instancePath = "", parentData, parentDataProperty,
       valid7 = valid7 || _valid1;
       const _mark2 = errors;
       if (!valid7) {
-        const _chosen0 = func88(data8, instancePath + "/plan", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func91(data8, instancePath + "/plan", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs25;
         if (vErrors !== null) {
           if (_errs25) {
@@ -16680,33 +17200,33 @@ function validate1015(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1015.errors = vErrors;
+  validate1040.errors = vErrors;
   return errors === 0;
 }
-validate1015.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1014(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1040.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1039(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1014.evaluated;
+  const evaluated0 = validate1039.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1015(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1015.errors : append(vErrors, validate1015.errors);
+  if (!validate1040(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1040.errors : append(vErrors, validate1040.errors);
     errors = vErrors.length;
   }
-  validate1014.errors = vErrors;
+  validate1039.errors = vErrors;
   return errors === 0;
 }
-validate1014.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkRevisionNumber = validate1018;
-function validate1018(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1039.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkRevisionNumber = validate1043;
+function validate1043(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1018.evaluated;
+  const evaluated0 = validate1043.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -16742,15 +17262,15 @@ function validate1018(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1018.errors = vErrors;
+  validate1043.errors = vErrors;
   return errors === 0;
 }
-validate1018.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkRevisionPage = validate1019;
-function validate145(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1043.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkRevisionPage = validate1044;
+function validate146(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate145.evaluated;
+  const evaluated0 = validate146.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -16858,7 +17378,7 @@ function validate145(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        const err10 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema294.enum }, message: "must be equal to one of the allowed values" };
+        const err10 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema306.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err10];
         } else {
@@ -16966,14 +17486,14 @@ function validate145(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate145.errors = vErrors;
+  validate146.errors = vErrors;
   return errors === 0;
 }
-validate145.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1020(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate146.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1045(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1020.evaluated;
+  const evaluated0 = validate1045.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -17031,8 +17551,8 @@ function validate1020(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate145(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate145.errors : append(vErrors, validate145.errors);
+            if (!validate146(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate146.errors : append(vErrors, validate146.errors);
               errors = vErrors.length;
             }
           }
@@ -17089,36 +17609,36 @@ function validate1020(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1020.errors = vErrors;
+  validate1045.errors = vErrors;
   return errors === 0;
 }
-validate1020.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1019(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1045.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1044(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1019.evaluated;
+  const evaluated0 = validate1044.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1020(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1020.errors : append(vErrors, validate1020.errors);
+  if (!validate1045(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1045.errors : append(vErrors, validate1045.errors);
     errors = vErrors.length;
   }
-  validate1019.errors = vErrors;
+  validate1044.errors = vErrors;
   return errors === 0;
 }
-validate1019.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkSearchRequest = validate1023;
-var schema408 = { type: "object", additionalProperties: false, properties: { query: { $ref: "#/$defs/SearchQuery" }, size: { type: "integer", minimum: 0, maximum: 100 }, sort: { $ref: "#/$defs/SearchSort" }, aggs: { $ref: "#/$defs/SearchAggregations" }, highlight: { $ref: "#/$defs/SearchHighlight" }, _source: { $ref: "#/$defs/SearchSource" }, track_total_hits: { anyOf: [{ title: "a boolean", type: "boolean" }, { title: "an integer from 1 to 100000", type: "integer", minimum: 1, maximum: 1e5 }] }, paged: { type: "boolean" }, cursor: { type: "string", minLength: 1, maxLength: 32768 } } };
-var schema409 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { match: { $ref: "#/$defs/MatchClause" }, match_phrase: { $ref: "#/$defs/MatchPhraseClause" }, multi_match: { $ref: "#/$defs/MultiMatchClause" }, term: { $ref: "#/$defs/TermClause" }, terms: { $ref: "#/$defs/TermsClause" }, range: { $ref: "#/$defs/RangeClause" }, exists: { $ref: "#/$defs/ExistsClause" }, prefix: { $ref: "#/$defs/PrefixClause" }, ids: { $ref: "#/$defs/IdsClause" }, bool: { $ref: "#/$defs/BoolClause" }, has_child: { $ref: "#/$defs/HasChildClause" }, has_parent: { $ref: "#/$defs/HasParentClause" }, parent_id: { $ref: "#/$defs/ParentIdClause" }, match_all: { $ref: "#/$defs/MatchAllClause" } } };
-var schema410 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/MatchWhole" }, planId: { $ref: "#/$defs/MatchWhole" }, _org: { $ref: "#/$defs/MatchWhole" }, objectId: { $ref: "#/$defs/MatchWhole" }, objectType: { $ref: "#/$defs/MatchWhole" }, planType: { $ref: "#/$defs/MatchWhole" }, creationDate: { $ref: "#/$defs/MatchDate" }, planName: { $ref: "#/$defs/MatchWords" }, "planName.keyword": { $ref: "#/$defs/MatchWhole" }, issuer: { $ref: "#/$defs/MatchWhole" }, planYear: { $ref: "#/$defs/MatchNumber" }, validFrom: { $ref: "#/$defs/MatchDate" }, validTo: { $ref: "#/$defs/MatchDate" }, state: { $ref: "#/$defs/MatchWhole" }, market: { $ref: "#/$defs/MatchWhole" }, metalLevel: { $ref: "#/$defs/MatchWhole" }, birthCost: { $ref: "#/$defs/MatchNumber" }, diabetesCost: { $ref: "#/$defs/MatchNumber" }, fractureCost: { $ref: "#/$defs/MatchNumber" }, deductible: { $ref: "#/$defs/MatchNumber" }, copay: { $ref: "#/$defs/MatchNumber" }, familyDeductible: { $ref: "#/$defs/MatchNumber" }, drugDeductible: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductible: { $ref: "#/$defs/MatchNumber" }, outOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, name: { $ref: "#/$defs/MatchWords" }, "name.keyword": { $ref: "#/$defs/MatchWhole" }, code: { $ref: "#/$defs/MatchWhole" }, covered: { $ref: "#/$defs/MatchFlag" }, coinsurance: { $ref: "#/$defs/MatchNumber" }, deductibleApplies: { $ref: "#/$defs/MatchWhole" } } };
-function validate216(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1044.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkSearchRequest = validate1048;
+var schema420 = { type: "object", additionalProperties: false, properties: { query: { $ref: "#/$defs/SearchQuery" }, size: { type: "integer", minimum: 0, maximum: 100 }, sort: { $ref: "#/$defs/SearchSort" }, aggs: { $ref: "#/$defs/SearchAggregations" }, highlight: { $ref: "#/$defs/SearchHighlight" }, _source: { $ref: "#/$defs/SearchSource" }, track_total_hits: { anyOf: [{ title: "a boolean", type: "boolean" }, { title: "an integer from 1 to 100000", type: "integer", minimum: 1, maximum: 1e5 }] }, paged: { type: "boolean" }, cursor: { type: "string", minLength: 1, maxLength: 32768 } } };
+var schema421 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { match: { $ref: "#/$defs/MatchClause" }, match_phrase: { $ref: "#/$defs/MatchPhraseClause" }, multi_match: { $ref: "#/$defs/MultiMatchClause" }, term: { $ref: "#/$defs/TermClause" }, terms: { $ref: "#/$defs/TermsClause" }, range: { $ref: "#/$defs/RangeClause" }, exists: { $ref: "#/$defs/ExistsClause" }, prefix: { $ref: "#/$defs/PrefixClause" }, ids: { $ref: "#/$defs/IdsClause" }, bool: { $ref: "#/$defs/BoolClause" }, has_child: { $ref: "#/$defs/HasChildClause" }, has_parent: { $ref: "#/$defs/HasParentClause" }, parent_id: { $ref: "#/$defs/ParentIdClause" }, match_all: { $ref: "#/$defs/MatchAllClause" } } };
+var schema422 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/MatchWhole" }, planId: { $ref: "#/$defs/MatchWhole" }, _org: { $ref: "#/$defs/MatchWhole" }, objectId: { $ref: "#/$defs/MatchWhole" }, objectType: { $ref: "#/$defs/MatchWhole" }, planType: { $ref: "#/$defs/MatchWhole" }, creationDate: { $ref: "#/$defs/MatchDate" }, planName: { $ref: "#/$defs/MatchWords" }, "planName.keyword": { $ref: "#/$defs/MatchWhole" }, issuer: { $ref: "#/$defs/MatchWhole" }, planYear: { $ref: "#/$defs/MatchNumber" }, validFrom: { $ref: "#/$defs/MatchDate" }, validTo: { $ref: "#/$defs/MatchDate" }, state: { $ref: "#/$defs/MatchWhole" }, market: { $ref: "#/$defs/MatchWhole" }, metalLevel: { $ref: "#/$defs/MatchWhole" }, birthCost: { $ref: "#/$defs/MatchNumber" }, diabetesCost: { $ref: "#/$defs/MatchNumber" }, fractureCost: { $ref: "#/$defs/MatchNumber" }, deductible: { $ref: "#/$defs/MatchNumber" }, copay: { $ref: "#/$defs/MatchNumber" }, familyDeductible: { $ref: "#/$defs/MatchNumber" }, drugDeductible: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductible: { $ref: "#/$defs/MatchNumber" }, outOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/MatchNumber" }, name: { $ref: "#/$defs/MatchWords" }, "name.keyword": { $ref: "#/$defs/MatchWhole" }, code: { $ref: "#/$defs/MatchWhole" }, covered: { $ref: "#/$defs/MatchFlag" }, coinsurance: { $ref: "#/$defs/MatchNumber" }, deductibleApplies: { $ref: "#/$defs/MatchWhole" } } };
+function validate217(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate216.evaluated;
+  const evaluated0 = validate217.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -17226,14 +17746,14 @@ function validate216(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate216.errors = vErrors;
+  validate217.errors = vErrors;
   return errors === 0;
 }
-validate216.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate215(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate217.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate216(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate215.evaluated;
+  const evaluated0 = validate216.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -17285,8 +17805,8 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate216(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate216.errors : append(vErrors, validate216.errors);
+  if (!validate217(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate217.errors : append(vErrors, validate217.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -17296,7 +17816,7 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -17327,15 +17847,15 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate215.errors = vErrors;
+  validate216.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate215.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate225(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate216.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate226(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate225.evaluated;
+  const evaluated0 = validate226.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -17415,7 +17935,7 @@ function validate225(data, { instancePath = "", parentData, parentDataProperty, 
       valid2 = valid2 || _valid1;
       const _mark2 = errors;
       if (!valid2) {
-        const _chosen0 = func88(data0, instancePath + "/query", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func91(data0, instancePath + "/query", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs5;
         if (vErrors !== null) {
           if (_errs5) {
@@ -17515,14 +18035,14 @@ function validate225(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate225.errors = vErrors;
+  validate226.errors = vErrors;
   return errors === 0;
 }
-validate225.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate224(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate226.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate225(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate224.evaluated;
+  const evaluated0 = validate225.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -17583,7 +18103,7 @@ function validate224(data, { instancePath = "", parentData, parentDataProperty, 
   valid2 = valid2 || _valid2;
   const _mark3 = errors;
   if (!valid2) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark1, _mark2, _mark3]);
+    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark1, _mark2, _mark3]);
     errors = _errs4;
     if (vErrors !== null) {
       if (_errs4) {
@@ -17646,8 +18166,8 @@ function validate224(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark4 = errors;
   const _errs9 = errors;
-  if (!validate225(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate225.errors : append(vErrors, validate225.errors);
+  if (!validate226(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate226.errors : append(vErrors, validate226.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
@@ -17657,7 +18177,7 @@ function validate224(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid3;
   const _mark5 = errors;
   if (!valid0) {
-    const _chosen1 = func88(data, instancePath + "", vErrors, [_mark0, _mark4, _mark5]);
+    const _chosen1 = func91(data, instancePath + "", vErrors, [_mark0, _mark4, _mark5]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -17688,16 +18208,16 @@ function validate224(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate224.errors = vErrors;
+  validate225.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate224.evaluated = { dynamicProps: true, dynamicItems: false };
-var schema421 = { type: "object", additionalProperties: false, required: ["query"], properties: { query: { $ref: "#/$defs/SearchText" }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
-function validate229(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate225.evaluated = { dynamicProps: true, dynamicItems: false };
+var schema433 = { type: "object", additionalProperties: false, required: ["query"], properties: { query: { $ref: "#/$defs/SearchText" }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
+function validate230(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate229.evaluated;
+  const evaluated0 = validate230.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -17777,7 +18297,7 @@ function validate229(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "or" || data1 === "and")) {
-        const err7 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema421.properties.operator.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema433.properties.operator.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -17826,14 +18346,14 @@ function validate229(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate229.errors = vErrors;
+  validate230.errors = vErrors;
   return errors === 0;
 }
-validate229.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate228(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate230.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate229(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate228.evaluated;
+  const evaluated0 = validate229.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -17885,8 +18405,8 @@ function validate228(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate229(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate229.errors : append(vErrors, validate229.errors);
+  if (!validate230(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate230.errors : append(vErrors, validate230.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -17896,7 +18416,7 @@ function validate228(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -17927,15 +18447,15 @@ function validate228(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate228.errors = vErrors;
+  validate229.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate228.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate235(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate229.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate236(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate235.evaluated;
+  const evaluated0 = validate236.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18015,14 +18535,14 @@ function validate235(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate235.errors = vErrors;
+  validate236.errors = vErrors;
   return errors === 0;
 }
-validate235.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate234(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate236.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate235(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate234.evaluated;
+  const evaluated0 = validate235.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18046,8 +18566,8 @@ function validate234(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate235(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
+  if (!validate236(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate236.errors : append(vErrors, validate236.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -18057,7 +18577,7 @@ function validate234(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -18088,15 +18608,15 @@ function validate234(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate234.errors = vErrors;
+  validate235.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate234.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate257(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate235.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate261(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate257.evaluated;
+  const evaluated0 = validate261.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18175,14 +18695,14 @@ function validate257(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate257.errors = vErrors;
+  validate261.errors = vErrors;
   return errors === 0;
 }
-validate257.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate256(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate261.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate260(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate256.evaluated;
+  const evaluated0 = validate260.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18206,8 +18726,8 @@ function validate256(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate257(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate257.errors : append(vErrors, validate257.errors);
+  if (!validate261(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate261.errors : append(vErrors, validate261.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -18217,7 +18737,7 @@ function validate256(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -18248,15 +18768,15 @@ function validate256(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate256.errors = vErrors;
+  validate260.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate256.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate214(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate260.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate215(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate214.evaluated;
+  const evaluated0 = validate215.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18283,8 +18803,8 @@ function validate214(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema410.properties, key0)) {
-        const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
+      if (!func3.call(schema422.properties, key0)) {
+        const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
         } else {
@@ -18294,194 +18814,212 @@ function validate214(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate215(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate215.errors : append(vErrors, validate215.errors);
+      if (!validate216(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate216.errors : append(vErrors, validate216.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate215(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate215.errors : append(vErrors, validate215.errors);
+      if (!validate216(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate216.errors : append(vErrors, validate216.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate215(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate215.errors : append(vErrors, validate215.errors);
+      if (!validate216(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate216.errors : append(vErrors, validate216.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate215(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate215.errors : append(vErrors, validate215.errors);
+      if (!validate216(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate216.errors : append(vErrors, validate216.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate215(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate215.errors : append(vErrors, validate215.errors);
+      if (!validate216(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate216.errors : append(vErrors, validate216.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate215(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate215.errors : append(vErrors, validate215.errors);
+      if (!validate216(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate216.errors : append(vErrors, validate216.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate224(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate224.errors : append(vErrors, validate224.errors);
+      if (!validate225(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate225.errors : append(vErrors, validate225.errors);
         errors = vErrors.length;
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate228(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate228.errors : append(vErrors, validate228.errors);
+      if (!validate229(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate229.errors : append(vErrors, validate229.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate215(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate215.errors : append(vErrors, validate215.errors);
+      if (!validate216(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate216.errors : append(vErrors, validate216.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate215(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate215.errors : append(vErrors, validate215.errors);
+      if (!validate216(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate216.errors : append(vErrors, validate216.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate234(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate234.errors : append(vErrors, validate234.errors);
+      if (!validate235(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate224(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate224.errors : append(vErrors, validate224.errors);
+      if (!validate225(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate225.errors : append(vErrors, validate225.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate224(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate224.errors : append(vErrors, validate224.errors);
+      if (!validate225(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate225.errors : append(vErrors, validate225.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate215(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate215.errors : append(vErrors, validate215.errors);
+      if (!validate216(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate216.errors : append(vErrors, validate216.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate215(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate215.errors : append(vErrors, validate215.errors);
+      if (!validate216(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate216.errors : append(vErrors, validate216.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate215(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate215.errors : append(vErrors, validate215.errors);
+      if (!validate216(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate216.errors : append(vErrors, validate216.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate234(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate234.errors : append(vErrors, validate234.errors);
+      if (!validate235(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate234(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate234.errors : append(vErrors, validate234.errors);
+      if (!validate235(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate234(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate234.errors : append(vErrors, validate234.errors);
+      if (!validate235(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate234(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate234.errors : append(vErrors, validate234.errors);
+      if (!validate235(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate234(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate234.errors : append(vErrors, validate234.errors);
+      if (!validate235(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate234(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate234.errors : append(vErrors, validate234.errors);
+      if (!validate235(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate234(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate234.errors : append(vErrors, validate234.errors);
+      if (!validate235(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate234(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate234.errors : append(vErrors, validate234.errors);
+      if (!validate235(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate234(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate234.errors : append(vErrors, validate234.errors);
+      if (!validate235(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate234(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate234.errors : append(vErrors, validate234.errors);
+      if (!validate235(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
+      if (!validate235(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
+      if (!validate235(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
+      if (!validate235(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
         errors = vErrors.length;
       }
     }
     if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate228(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate228.errors : append(vErrors, validate228.errors);
+      if (!validate229(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate229.errors : append(vErrors, validate229.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate215(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate215.errors : append(vErrors, validate215.errors);
+      if (!validate216(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate216.errors : append(vErrors, validate216.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate215(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate215.errors : append(vErrors, validate215.errors);
+      if (!validate216(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate216.errors : append(vErrors, validate216.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate256(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate256.errors : append(vErrors, validate256.errors);
+      if (!validate260(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate260.errors : append(vErrors, validate260.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate234(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate234.errors : append(vErrors, validate234.errors);
+      if (!validate235(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate215(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate215.errors : append(vErrors, validate215.errors);
+      if (!validate216(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate216.errors : append(vErrors, validate216.errors);
         errors = vErrors.length;
       }
     }
@@ -18494,14 +19032,14 @@ function validate214(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate214.errors = vErrors;
+  validate215.errors = vErrors;
   return errors === 0;
 }
-validate214.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate265(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate215.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate269(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate265.evaluated;
+  const evaluated0 = validate269.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18641,14 +19179,14 @@ function validate265(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate265.errors = vErrors;
+  validate269.errors = vErrors;
   return errors === 0;
 }
-validate265.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate264(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate269.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate268(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate264.evaluated;
+  const evaluated0 = validate268.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18700,8 +19238,8 @@ function validate264(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate265(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate265.errors : append(vErrors, validate265.errors);
+  if (!validate269(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate269.errors : append(vErrors, validate269.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -18711,7 +19249,7 @@ function validate264(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -18742,15 +19280,15 @@ function validate264(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate264.errors = vErrors;
+  validate268.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate264.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate263(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate268.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate267(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate263.evaluated;
+  const evaluated0 = validate267.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18788,14 +19326,14 @@ function validate263(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate264(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate264.errors : append(vErrors, validate264.errors);
+      if (!validate268(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate268.errors : append(vErrors, validate268.errors);
         errors = vErrors.length;
       }
     }
     if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate264(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate264.errors : append(vErrors, validate264.errors);
+      if (!validate268(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate268.errors : append(vErrors, validate268.errors);
         errors = vErrors.length;
       }
     }
@@ -18808,16 +19346,16 @@ function validate263(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate263.errors = vErrors;
+  validate267.errors = vErrors;
   return errors === 0;
 }
-validate263.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema435 = { type: "object", additionalProperties: false, required: ["query", "fields"], properties: { query: { $ref: "#/$defs/SearchText" }, fields: { type: "array", minItems: 1, maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/WordsField" } } }, type: { type: "string", enum: ["best_fields", "most_fields", "phrase"] }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
-var schema437 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
-function validate270(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate267.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema447 = { type: "object", additionalProperties: false, required: ["query", "fields"], properties: { query: { $ref: "#/$defs/SearchText" }, fields: { type: "array", minItems: 1, maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/WordsField" } } }, type: { type: "string", enum: ["best_fields", "most_fields", "phrase"] }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
+var schema449 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
+function validate274(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate270.evaluated;
+  const evaluated0 = validate274.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18935,7 +19473,7 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
               errors++;
             }
             if (!(data2 === "_org" || data2 === "objectId" || data2 === "objectType" || data2 === "planType" || data2 === "planName" || data2 === "planName.keyword" || data2 === "issuer" || data2 === "state" || data2 === "market" || data2 === "metalLevel" || data2 === "name" || data2 === "name.keyword" || data2 === "code" || data2 === "deductibleApplies")) {
-              const err9 = { instancePath: instancePath + "/fields/" + i0, schemaPath: "#/$defs/WordsField/enum", keyword: "enum", params: { allowedValues: schema437.enum }, message: "must be equal to one of the allowed values" };
+              const err9 = { instancePath: instancePath + "/fields/" + i0, schemaPath: "#/$defs/WordsField/enum", keyword: "enum", params: { allowedValues: schema449.enum }, message: "must be equal to one of the allowed values" };
               if (vErrors === null) {
                 vErrors = [err9];
               } else {
@@ -18998,7 +19536,7 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data3 === "best_fields" || data3 === "most_fields" || data3 === "phrase")) {
-        const err15 = { instancePath: instancePath + "/type", schemaPath: "#/properties/type/enum", keyword: "enum", params: { allowedValues: schema435.properties.type.enum }, message: "must be equal to one of the allowed values" };
+        const err15 = { instancePath: instancePath + "/type", schemaPath: "#/properties/type/enum", keyword: "enum", params: { allowedValues: schema447.properties.type.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err15];
         } else {
@@ -19019,7 +19557,7 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data4 === "or" || data4 === "and")) {
-        const err17 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema435.properties.operator.enum }, message: "must be equal to one of the allowed values" };
+        const err17 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema447.properties.operator.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err17];
         } else {
@@ -19068,15 +19606,15 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate270.errors = vErrors;
+  validate274.errors = vErrors;
   return errors === 0;
 }
-validate270.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema439 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermText" }, planId: { $ref: "#/$defs/TermText" }, relation: { $ref: "#/$defs/TermRelation" }, revision: { $ref: "#/$defs/TermNumber" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, creationDate: { $ref: "#/$defs/TermDate" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, planYear: { $ref: "#/$defs/TermNumber" }, validFrom: { $ref: "#/$defs/TermDate" }, validTo: { $ref: "#/$defs/TermDate" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, birthCost: { $ref: "#/$defs/TermNumber" }, diabetesCost: { $ref: "#/$defs/TermNumber" }, fractureCost: { $ref: "#/$defs/TermNumber" }, deductible: { $ref: "#/$defs/TermNumber" }, copay: { $ref: "#/$defs/TermNumber" }, familyDeductible: { $ref: "#/$defs/TermNumber" }, drugDeductible: { $ref: "#/$defs/TermNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermNumber" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, covered: { $ref: "#/$defs/TermFlag" }, coinsurance: { $ref: "#/$defs/TermNumber" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
-function validate274(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate274.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema451 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermText" }, planId: { $ref: "#/$defs/TermText" }, relation: { $ref: "#/$defs/TermRelation" }, revision: { $ref: "#/$defs/TermNumber" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, creationDate: { $ref: "#/$defs/TermDate" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, planYear: { $ref: "#/$defs/TermNumber" }, validFrom: { $ref: "#/$defs/TermDate" }, validTo: { $ref: "#/$defs/TermDate" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, birthCost: { $ref: "#/$defs/TermNumber" }, diabetesCost: { $ref: "#/$defs/TermNumber" }, fractureCost: { $ref: "#/$defs/TermNumber" }, deductible: { $ref: "#/$defs/TermNumber" }, copay: { $ref: "#/$defs/TermNumber" }, familyDeductible: { $ref: "#/$defs/TermNumber" }, drugDeductible: { $ref: "#/$defs/TermNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermNumber" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, covered: { $ref: "#/$defs/TermFlag" }, coinsurance: { $ref: "#/$defs/TermNumber" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
+function validate278(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate274.evaluated;
+  const evaluated0 = validate278.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19184,14 +19722,14 @@ function validate274(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate274.errors = vErrors;
+  validate278.errors = vErrors;
   return errors === 0;
 }
-validate274.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate273(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate278.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate277(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate273.evaluated;
+  const evaluated0 = validate277.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19243,8 +19781,8 @@ function validate273(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate274(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate274.errors : append(vErrors, validate274.errors);
+  if (!validate278(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate278.errors : append(vErrors, validate278.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -19254,7 +19792,7 @@ function validate273(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -19285,16 +19823,16 @@ function validate273(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate273.errors = vErrors;
+  validate277.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate273.evaluated = { dynamicProps: true, dynamicItems: false };
-var schema445 = { type: "string", enum: ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-function validate279(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate277.evaluated = { dynamicProps: true, dynamicItems: false };
+var schema457 = { type: "string", enum: ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+function validate283(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate279.evaluated;
+  const evaluated0 = validate283.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19334,7 +19872,7 @@ function validate279(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "plan" || data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err3 = { instancePath: instancePath + "/value", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema445.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/value", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema457.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -19383,14 +19921,14 @@ function validate279(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate279.errors = vErrors;
+  validate283.errors = vErrors;
   return errors === 0;
 }
-validate279.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate278(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate283.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate282(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate278.evaluated;
+  const evaluated0 = validate282.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19411,7 +19949,7 @@ function validate278(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "plan" || data === "planCostShare" || data === "linkedPlanService" || data === "linkedService" || data === "planserviceCostShare" || data === "benefit" || data === "planCostShares" || data === "linkedPlanServices" || data === "planserviceCostShares" || data === "benefits")) {
-    const err1 = { instancePath, schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema445.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema457.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -19423,8 +19961,8 @@ function validate278(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs4 = errors;
-  if (!validate279(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate279.errors : append(vErrors, validate279.errors);
+  if (!validate283(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate283.errors : append(vErrors, validate283.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs4 === errors;
@@ -19434,7 +19972,7 @@ function validate278(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -19465,15 +20003,15 @@ function validate278(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate278.errors = vErrors;
+  validate282.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate278.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate283(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate282.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate287(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate283.evaluated;
+  const evaluated0 = validate287.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19553,14 +20091,14 @@ function validate283(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate283.errors = vErrors;
+  validate287.errors = vErrors;
   return errors === 0;
 }
-validate283.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate282(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate287.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate286(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate282.evaluated;
+  const evaluated0 = validate286.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19584,8 +20122,8 @@ function validate282(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate283(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate283.errors : append(vErrors, validate283.errors);
+  if (!validate287(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate287.errors : append(vErrors, validate287.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -19595,7 +20133,7 @@ function validate282(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -19626,15 +20164,15 @@ function validate282(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate282.errors = vErrors;
+  validate286.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate282.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate291(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate286.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate295(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate291.evaluated;
+  const evaluated0 = validate295.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19714,7 +20252,7 @@ function validate291(data, { instancePath = "", parentData, parentDataProperty, 
       valid2 = valid2 || _valid1;
       const _mark2 = errors;
       if (!valid2) {
-        const _chosen0 = func88(data0, instancePath + "/value", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func91(data0, instancePath + "/value", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs5;
         if (vErrors !== null) {
           if (_errs5) {
@@ -19814,14 +20352,14 @@ function validate291(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate291.errors = vErrors;
+  validate295.errors = vErrors;
   return errors === 0;
 }
-validate291.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate290(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate295.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate294(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate290.evaluated;
+  const evaluated0 = validate294.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19882,7 +20420,7 @@ function validate290(data, { instancePath = "", parentData, parentDataProperty, 
   valid2 = valid2 || _valid2;
   const _mark3 = errors;
   if (!valid2) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark1, _mark2, _mark3]);
+    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark1, _mark2, _mark3]);
     errors = _errs4;
     if (vErrors !== null) {
       if (_errs4) {
@@ -19945,8 +20483,8 @@ function validate290(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark4 = errors;
   const _errs9 = errors;
-  if (!validate291(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate291.errors : append(vErrors, validate291.errors);
+  if (!validate295(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate295.errors : append(vErrors, validate295.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
@@ -19956,7 +20494,7 @@ function validate290(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid3;
   const _mark5 = errors;
   if (!valid0) {
-    const _chosen1 = func88(data, instancePath + "", vErrors, [_mark0, _mark4, _mark5]);
+    const _chosen1 = func91(data, instancePath + "", vErrors, [_mark0, _mark4, _mark5]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -19987,15 +20525,15 @@ function validate290(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate290.errors = vErrors;
+  validate294.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate290.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate315(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate294.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate322(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate315.evaluated;
+  const evaluated0 = validate322.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -20074,14 +20612,14 @@ function validate315(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate315.errors = vErrors;
+  validate322.errors = vErrors;
   return errors === 0;
 }
-validate315.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate314(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate322.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate321(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate314.evaluated;
+  const evaluated0 = validate321.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -20105,8 +20643,8 @@ function validate314(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate315(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate315.errors : append(vErrors, validate315.errors);
+  if (!validate322(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -20116,7 +20654,7 @@ function validate314(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -20147,15 +20685,15 @@ function validate314(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate314.errors = vErrors;
+  validate321.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate314.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate272(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate321.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate276(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate272.evaluated;
+  const evaluated0 = validate276.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -20182,8 +20720,8 @@ function validate272(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema439.properties, key0)) {
-        const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
+      if (!func3.call(schema451.properties, key0)) {
+        const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
         } else {
@@ -20193,194 +20731,212 @@ function validate272(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate273(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate273(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.relation !== undefined && func3.call(data, "relation")) {
-      if (!validate278(data.relation, { instancePath: instancePath + "/relation", parentData: data, parentDataProperty: "relation", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate278.errors : append(vErrors, validate278.errors);
+      if (!validate282(data.relation, { instancePath: instancePath + "/relation", parentData: data, parentDataProperty: "relation", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate282.errors : append(vErrors, validate282.errors);
         errors = vErrors.length;
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate282(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate282.errors : append(vErrors, validate282.errors);
+      if (!validate286(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate273(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate273(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate273(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate273(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate290(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate290.errors : append(vErrors, validate290.errors);
+      if (!validate294(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate294.errors : append(vErrors, validate294.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate273(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate273(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate282(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate282.errors : append(vErrors, validate282.errors);
+      if (!validate286(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate290(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate290.errors : append(vErrors, validate290.errors);
+      if (!validate294(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate294.errors : append(vErrors, validate294.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate290(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate290.errors : append(vErrors, validate290.errors);
+      if (!validate294(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate294.errors : append(vErrors, validate294.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate273(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate273(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate273(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate282(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate282.errors : append(vErrors, validate282.errors);
+      if (!validate286(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate282(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate282.errors : append(vErrors, validate282.errors);
+      if (!validate286(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate282(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate282.errors : append(vErrors, validate282.errors);
+      if (!validate286(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate282(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate282.errors : append(vErrors, validate282.errors);
+      if (!validate286(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate282(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate282.errors : append(vErrors, validate282.errors);
+      if (!validate286(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate282(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate282.errors : append(vErrors, validate282.errors);
+      if (!validate286(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate282(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate282.errors : append(vErrors, validate282.errors);
+      if (!validate286(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate282(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate282.errors : append(vErrors, validate282.errors);
+      if (!validate286(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate282(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate282.errors : append(vErrors, validate282.errors);
+      if (!validate286(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate282(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate282.errors : append(vErrors, validate282.errors);
+      if (!validate286(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
+      if (!validate286(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
+      if (!validate286(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
+      if (!validate286(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate273(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate273(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate314(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate314.errors : append(vErrors, validate314.errors);
+      if (!validate321(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate282(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate282.errors : append(vErrors, validate282.errors);
+      if (!validate286(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate273(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
@@ -20393,15 +20949,15 @@ function validate272(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate272.errors = vErrors;
+  validate276.errors = vErrors;
   return errors === 0;
 }
-validate272.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema460 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermsText" }, planId: { $ref: "#/$defs/TermsText" }, _org: { $ref: "#/$defs/TermsText" }, objectId: { $ref: "#/$defs/TermsText" }, objectType: { $ref: "#/$defs/TermsText" }, planType: { $ref: "#/$defs/TermsText" }, creationDate: { $ref: "#/$defs/TermsDate" }, "planName.keyword": { $ref: "#/$defs/TermsText" }, issuer: { $ref: "#/$defs/TermsText" }, planYear: { $ref: "#/$defs/TermsNumber" }, validFrom: { $ref: "#/$defs/TermsDate" }, validTo: { $ref: "#/$defs/TermsDate" }, state: { $ref: "#/$defs/TermsText" }, market: { $ref: "#/$defs/TermsText" }, metalLevel: { $ref: "#/$defs/TermsText" }, birthCost: { $ref: "#/$defs/TermsNumber" }, diabetesCost: { $ref: "#/$defs/TermsNumber" }, fractureCost: { $ref: "#/$defs/TermsNumber" }, deductible: { $ref: "#/$defs/TermsNumber" }, copay: { $ref: "#/$defs/TermsNumber" }, familyDeductible: { $ref: "#/$defs/TermsNumber" }, drugDeductible: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermsNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, "name.keyword": { $ref: "#/$defs/TermsText" }, code: { $ref: "#/$defs/TermsText" }, coinsurance: { $ref: "#/$defs/TermsNumber" }, deductibleApplies: { $ref: "#/$defs/TermsText" } } };
-function validate322(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate276.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema472 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermsText" }, planId: { $ref: "#/$defs/TermsText" }, _org: { $ref: "#/$defs/TermsText" }, objectId: { $ref: "#/$defs/TermsText" }, objectType: { $ref: "#/$defs/TermsText" }, planType: { $ref: "#/$defs/TermsText" }, creationDate: { $ref: "#/$defs/TermsDate" }, "planName.keyword": { $ref: "#/$defs/TermsText" }, issuer: { $ref: "#/$defs/TermsText" }, planYear: { $ref: "#/$defs/TermsNumber" }, validFrom: { $ref: "#/$defs/TermsDate" }, validTo: { $ref: "#/$defs/TermsDate" }, state: { $ref: "#/$defs/TermsText" }, market: { $ref: "#/$defs/TermsText" }, metalLevel: { $ref: "#/$defs/TermsText" }, birthCost: { $ref: "#/$defs/TermsNumber" }, diabetesCost: { $ref: "#/$defs/TermsNumber" }, fractureCost: { $ref: "#/$defs/TermsNumber" }, deductible: { $ref: "#/$defs/TermsNumber" }, copay: { $ref: "#/$defs/TermsNumber" }, familyDeductible: { $ref: "#/$defs/TermsNumber" }, drugDeductible: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermsNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermsNumber" }, "name.keyword": { $ref: "#/$defs/TermsText" }, code: { $ref: "#/$defs/TermsText" }, coinsurance: { $ref: "#/$defs/TermsNumber" }, deductibleApplies: { $ref: "#/$defs/TermsText" } } };
+function validate329(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate322.evaluated;
+  const evaluated0 = validate329.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -20519,15 +21075,15 @@ function validate322(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate322.errors = vErrors;
+  validate329.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate322.evaluated = { dynamicProps: false, dynamicItems: true };
-function validate329(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate329.evaluated = { dynamicProps: false, dynamicItems: true };
+function validate336(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate329.evaluated;
+  const evaluated0 = validate336.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -20613,7 +21169,7 @@ function validate329(data, { instancePath = "", parentData, parentDataProperty, 
         valid4 = valid4 || _valid2;
         const _mark2 = errors;
         if (!valid4) {
-          const _chosen0 = func88(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2]);
+          const _chosen0 = func91(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2]);
           errors = _errs7;
           if (vErrors !== null) {
             if (_errs7) {
@@ -20717,15 +21273,15 @@ function validate329(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate329.errors = vErrors;
+  validate336.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate329.evaluated = { dynamicProps: false, dynamicItems: true };
-function validate321(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate336.evaluated = { dynamicProps: false, dynamicItems: true };
+function validate328(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate321.evaluated;
+  const evaluated0 = validate328.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -20752,8 +21308,8 @@ function validate321(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema460.properties, key0)) {
-        const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "name.keyword", "code", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
+      if (!func3.call(schema472.properties, key0)) {
+        const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
         } else {
@@ -20763,56 +21319,56 @@ function validate321(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate322(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate322(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate322(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate322(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate322(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate322(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate329(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+      if (!validate329(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
         vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
         errors = vErrors.length;
       }
     }
+    if (data.planId !== undefined && func3.call(data, "planId")) {
+      if (!validate329(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data._org !== undefined && func3.call(data, "_org")) {
+      if (!validate329(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.objectId !== undefined && func3.call(data, "objectId")) {
+      if (!validate329(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.objectType !== undefined && func3.call(data, "objectType")) {
+      if (!validate329(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.planType !== undefined && func3.call(data, "planType")) {
+      if (!validate329(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
+      if (!validate336(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate336.errors : append(vErrors, validate336.errors);
+        errors = vErrors.length;
+      }
+    }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate322(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
+      if (!validate329(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate322(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
+      if (!validate329(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
         errors = vErrors.length;
       }
     }
@@ -20900,32 +21456,32 @@ function validate321(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate329(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
+      if (!validate336(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate336.errors : append(vErrors, validate336.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate329(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
+      if (!validate336(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate336.errors : append(vErrors, validate336.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate322(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
+      if (!validate329(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate322(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
+      if (!validate329(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate322(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
+      if (!validate329(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
         errors = vErrors.length;
       }
     }
@@ -21759,25 +22315,13 @@ function validate321(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate322(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate322(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      let data38 = data.coinsurance;
-      const _errs109 = errors;
+    if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
+      let data36 = data.familyDeductiblePerPerson;
+      const _errs107 = errors;
       let valid46 = true;
-      const _errs110 = errors;
-      if (Array.isArray(data38)) {
-        if (data38.length < 1001) {
+      const _errs108 = errors;
+      if (Array.isArray(data36)) {
+        if (data36.length < 1001) {
           const err69 = {};
           if (vErrors === null) {
             vErrors = [err69];
@@ -21787,23 +22331,23 @@ function validate321(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
       }
-      var _valid11 = _errs110 === errors;
-      errors = _errs109;
+      var _valid11 = _errs108 === errors;
+      errors = _errs107;
       if (vErrors !== null) {
-        if (_errs109) {
-          vErrors.length = _errs109;
+        if (_errs107) {
+          vErrors.length = _errs107;
         } else {
           vErrors = null;
         }
       }
       if (!_valid11) {
-        const _errs111 = errors;
-        if (Array.isArray(data38)) {
-          const len11 = data38.length;
+        const _errs109 = errors;
+        if (Array.isArray(data36)) {
+          const len11 = data36.length;
           for (let i11 = 0;i11 < len11; i11++) {
-            let data39 = data38[i11];
-            if (!(typeof data39 == "number" && isFinite(data39))) {
-              const err70 = { instancePath: instancePath + "/coinsurance/" + i11, schemaPath: "#/$defs/TermsNumber/else/items/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            let data37 = data36[i11];
+            if (!(typeof data37 == "number" && isFinite(data37))) {
+              const err70 = { instancePath: instancePath + "/familyDeductiblePerPerson/" + i11, schemaPath: "#/$defs/TermsNumber/else/items/type", keyword: "type", params: { type: "number" }, message: "must be number" };
               if (vErrors === null) {
                 vErrors = [err70];
               } else {
@@ -21813,11 +22357,11 @@ function validate321(data, { instancePath = "", parentData, parentDataProperty, 
             }
           }
         }
-        var _valid11 = _errs111 === errors;
+        var _valid11 = _errs109 === errors;
         valid46 = _valid11;
       }
       if (!valid46) {
-        const err71 = { instancePath: instancePath + "/coinsurance", schemaPath: "#/$defs/TermsNumber/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        const err71 = { instancePath: instancePath + "/familyDeductiblePerPerson", schemaPath: "#/$defs/TermsNumber/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
         if (vErrors === null) {
           vErrors = [err71];
         } else {
@@ -21825,9 +22369,9 @@ function validate321(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
-      if (Array.isArray(data38)) {
-        if (data38.length > 1000) {
-          const err72 = { instancePath: instancePath + "/coinsurance", schemaPath: "#/$defs/TermsNumber/maxItems", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" };
+      if (Array.isArray(data36)) {
+        if (data36.length > 1000) {
+          const err72 = { instancePath: instancePath + "/familyDeductiblePerPerson", schemaPath: "#/$defs/TermsNumber/maxItems", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" };
           if (vErrors === null) {
             vErrors = [err72];
           } else {
@@ -21835,8 +22379,8 @@ function validate321(data, { instancePath = "", parentData, parentDataProperty, 
           }
           errors++;
         }
-        if (data38.length < 1) {
-          const err73 = { instancePath: instancePath + "/coinsurance", schemaPath: "#/$defs/TermsNumber/minItems", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" };
+        if (data36.length < 1) {
+          const err73 = { instancePath: instancePath + "/familyDeductiblePerPerson", schemaPath: "#/$defs/TermsNumber/minItems", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" };
           if (vErrors === null) {
             vErrors = [err73];
           } else {
@@ -21845,7 +22389,7 @@ function validate321(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
       } else {
-        const err74 = { instancePath: instancePath + "/coinsurance", schemaPath: "#/$defs/TermsNumber/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err74 = { instancePath: instancePath + "/familyDeductiblePerPerson", schemaPath: "#/$defs/TermsNumber/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
           vErrors = [err74];
         } else {
@@ -21854,30 +22398,291 @@ function validate321(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
+    if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
+      let data38 = data.familyDrugDeductiblePerPerson;
+      const _errs115 = errors;
+      let valid50 = true;
+      const _errs116 = errors;
+      if (Array.isArray(data38)) {
+        if (data38.length < 1001) {
+          const err75 = {};
+          if (vErrors === null) {
+            vErrors = [err75];
+          } else {
+            vErrors.push(err75);
+          }
+          errors++;
+        }
+      }
+      var _valid12 = _errs116 === errors;
+      errors = _errs115;
+      if (vErrors !== null) {
+        if (_errs115) {
+          vErrors.length = _errs115;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid12) {
+        const _errs117 = errors;
+        if (Array.isArray(data38)) {
+          const len12 = data38.length;
+          for (let i12 = 0;i12 < len12; i12++) {
+            let data39 = data38[i12];
+            if (!(typeof data39 == "number" && isFinite(data39))) {
+              const err76 = { instancePath: instancePath + "/familyDrugDeductiblePerPerson/" + i12, schemaPath: "#/$defs/TermsNumber/else/items/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+              if (vErrors === null) {
+                vErrors = [err76];
+              } else {
+                vErrors.push(err76);
+              }
+              errors++;
+            }
+          }
+        }
+        var _valid12 = _errs117 === errors;
+        valid50 = _valid12;
+      }
+      if (!valid50) {
+        const err77 = { instancePath: instancePath + "/familyDrugDeductiblePerPerson", schemaPath: "#/$defs/TermsNumber/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err77];
+        } else {
+          vErrors.push(err77);
+        }
+        errors++;
+      }
+      if (Array.isArray(data38)) {
+        if (data38.length > 1000) {
+          const err78 = { instancePath: instancePath + "/familyDrugDeductiblePerPerson", schemaPath: "#/$defs/TermsNumber/maxItems", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" };
+          if (vErrors === null) {
+            vErrors = [err78];
+          } else {
+            vErrors.push(err78);
+          }
+          errors++;
+        }
+        if (data38.length < 1) {
+          const err79 = { instancePath: instancePath + "/familyDrugDeductiblePerPerson", schemaPath: "#/$defs/TermsNumber/minItems", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" };
+          if (vErrors === null) {
+            vErrors = [err79];
+          } else {
+            vErrors.push(err79);
+          }
+          errors++;
+        }
+      } else {
+        const err80 = { instancePath: instancePath + "/familyDrugDeductiblePerPerson", schemaPath: "#/$defs/TermsNumber/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err80];
+        } else {
+          vErrors.push(err80);
+        }
+        errors++;
+      }
+    }
+    if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
+      let data40 = data.familyOutOfPocketLimitPerPerson;
+      const _errs123 = errors;
+      let valid54 = true;
+      const _errs124 = errors;
+      if (Array.isArray(data40)) {
+        if (data40.length < 1001) {
+          const err81 = {};
+          if (vErrors === null) {
+            vErrors = [err81];
+          } else {
+            vErrors.push(err81);
+          }
+          errors++;
+        }
+      }
+      var _valid13 = _errs124 === errors;
+      errors = _errs123;
+      if (vErrors !== null) {
+        if (_errs123) {
+          vErrors.length = _errs123;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid13) {
+        const _errs125 = errors;
+        if (Array.isArray(data40)) {
+          const len13 = data40.length;
+          for (let i13 = 0;i13 < len13; i13++) {
+            let data41 = data40[i13];
+            if (!(typeof data41 == "number" && isFinite(data41))) {
+              const err82 = { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson/" + i13, schemaPath: "#/$defs/TermsNumber/else/items/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+              if (vErrors === null) {
+                vErrors = [err82];
+              } else {
+                vErrors.push(err82);
+              }
+              errors++;
+            }
+          }
+        }
+        var _valid13 = _errs125 === errors;
+        valid54 = _valid13;
+      }
+      if (!valid54) {
+        const err83 = { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", schemaPath: "#/$defs/TermsNumber/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err83];
+        } else {
+          vErrors.push(err83);
+        }
+        errors++;
+      }
+      if (Array.isArray(data40)) {
+        if (data40.length > 1000) {
+          const err84 = { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", schemaPath: "#/$defs/TermsNumber/maxItems", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" };
+          if (vErrors === null) {
+            vErrors = [err84];
+          } else {
+            vErrors.push(err84);
+          }
+          errors++;
+        }
+        if (data40.length < 1) {
+          const err85 = { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", schemaPath: "#/$defs/TermsNumber/minItems", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" };
+          if (vErrors === null) {
+            vErrors = [err85];
+          } else {
+            vErrors.push(err85);
+          }
+          errors++;
+        }
+      } else {
+        const err86 = { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", schemaPath: "#/$defs/TermsNumber/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err86];
+        } else {
+          vErrors.push(err86);
+        }
+        errors++;
+      }
+    }
+    if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
+      if (!validate329(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.code !== undefined && func3.call(data, "code")) {
+      if (!validate329(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
+      let data44 = data.coinsurance;
+      const _errs133 = errors;
+      let valid58 = true;
+      const _errs134 = errors;
+      if (Array.isArray(data44)) {
+        if (data44.length < 1001) {
+          const err87 = {};
+          if (vErrors === null) {
+            vErrors = [err87];
+          } else {
+            vErrors.push(err87);
+          }
+          errors++;
+        }
+      }
+      var _valid14 = _errs134 === errors;
+      errors = _errs133;
+      if (vErrors !== null) {
+        if (_errs133) {
+          vErrors.length = _errs133;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid14) {
+        const _errs135 = errors;
+        if (Array.isArray(data44)) {
+          const len14 = data44.length;
+          for (let i14 = 0;i14 < len14; i14++) {
+            let data45 = data44[i14];
+            if (!(typeof data45 == "number" && isFinite(data45))) {
+              const err88 = { instancePath: instancePath + "/coinsurance/" + i14, schemaPath: "#/$defs/TermsNumber/else/items/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+              if (vErrors === null) {
+                vErrors = [err88];
+              } else {
+                vErrors.push(err88);
+              }
+              errors++;
+            }
+          }
+        }
+        var _valid14 = _errs135 === errors;
+        valid58 = _valid14;
+      }
+      if (!valid58) {
+        const err89 = { instancePath: instancePath + "/coinsurance", schemaPath: "#/$defs/TermsNumber/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err89];
+        } else {
+          vErrors.push(err89);
+        }
+        errors++;
+      }
+      if (Array.isArray(data44)) {
+        if (data44.length > 1000) {
+          const err90 = { instancePath: instancePath + "/coinsurance", schemaPath: "#/$defs/TermsNumber/maxItems", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" };
+          if (vErrors === null) {
+            vErrors = [err90];
+          } else {
+            vErrors.push(err90);
+          }
+          errors++;
+        }
+        if (data44.length < 1) {
+          const err91 = { instancePath: instancePath + "/coinsurance", schemaPath: "#/$defs/TermsNumber/minItems", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" };
+          if (vErrors === null) {
+            vErrors = [err91];
+          } else {
+            vErrors.push(err91);
+          }
+          errors++;
+        }
+      } else {
+        const err92 = { instancePath: instancePath + "/coinsurance", schemaPath: "#/$defs/TermsNumber/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err92];
+        } else {
+          vErrors.push(err92);
+        }
+        errors++;
+      }
+    }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate322(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
+      if (!validate329(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
         errors = vErrors.length;
       }
     }
   } else {
-    const err75 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err93 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err75];
+      vErrors = [err93];
     } else {
-      vErrors.push(err75);
+      vErrors.push(err93);
     }
     errors++;
   }
-  validate321.errors = vErrors;
+  validate328.errors = vErrors;
   return errors === 0;
 }
-validate321.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema477 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { revision: { $ref: "#/$defs/RangeNumber" }, creationDate: { $ref: "#/$defs/RangeDate" }, planYear: { $ref: "#/$defs/RangeNumber" }, validFrom: { $ref: "#/$defs/RangeDate" }, validTo: { $ref: "#/$defs/RangeDate" }, birthCost: { $ref: "#/$defs/RangeNumber" }, diabetesCost: { $ref: "#/$defs/RangeNumber" }, fractureCost: { $ref: "#/$defs/RangeNumber" }, deductible: { $ref: "#/$defs/RangeNumber" }, copay: { $ref: "#/$defs/RangeNumber" }, familyDeductible: { $ref: "#/$defs/RangeNumber" }, drugDeductible: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductible: { $ref: "#/$defs/RangeNumber" }, outOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, coinsurance: { $ref: "#/$defs/RangeNumber" } } };
-function validate343(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate328.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema492 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { revision: { $ref: "#/$defs/RangeNumber" }, creationDate: { $ref: "#/$defs/RangeDate" }, planYear: { $ref: "#/$defs/RangeNumber" }, validFrom: { $ref: "#/$defs/RangeDate" }, validTo: { $ref: "#/$defs/RangeDate" }, birthCost: { $ref: "#/$defs/RangeNumber" }, diabetesCost: { $ref: "#/$defs/RangeNumber" }, fractureCost: { $ref: "#/$defs/RangeNumber" }, deductible: { $ref: "#/$defs/RangeNumber" }, copay: { $ref: "#/$defs/RangeNumber" }, familyDeductible: { $ref: "#/$defs/RangeNumber" }, drugDeductible: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductible: { $ref: "#/$defs/RangeNumber" }, outOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/RangeNumber" }, coinsurance: { $ref: "#/$defs/RangeNumber" } } };
+function validate350(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate343.evaluated;
+  const evaluated0 = validate350.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -21993,14 +22798,14 @@ function validate343(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate343.errors = vErrors;
+  validate350.errors = vErrors;
   return errors === 0;
 }
-validate343.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate345(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate350.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate352(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate345.evaluated;
+  const evaluated0 = validate352.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -22080,7 +22885,7 @@ function validate345(data, { instancePath = "", parentData, parentDataProperty, 
       valid2 = valid2 || _valid1;
       const _mark2 = errors;
       if (!valid2) {
-        const _chosen0 = func88(data0, instancePath + "/gt", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func91(data0, instancePath + "/gt", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs5;
         if (vErrors !== null) {
           if (_errs5) {
@@ -22192,7 +22997,7 @@ function validate345(data, { instancePath = "", parentData, parentDataProperty, 
       valid4 = valid4 || _valid3;
       const _mark5 = errors;
       if (!valid4) {
-        const _chosen1 = func88(data1, instancePath + "/gte", vErrors, [_mark3, _mark4, _mark5]);
+        const _chosen1 = func91(data1, instancePath + "/gte", vErrors, [_mark3, _mark4, _mark5]);
         errors = _errs13;
         if (vErrors !== null) {
           if (_errs13) {
@@ -22304,7 +23109,7 @@ function validate345(data, { instancePath = "", parentData, parentDataProperty, 
       valid6 = valid6 || _valid5;
       const _mark8 = errors;
       if (!valid6) {
-        const _chosen2 = func88(data2, instancePath + "/lt", vErrors, [_mark6, _mark7, _mark8]);
+        const _chosen2 = func91(data2, instancePath + "/lt", vErrors, [_mark6, _mark7, _mark8]);
         errors = _errs21;
         if (vErrors !== null) {
           if (_errs21) {
@@ -22416,7 +23221,7 @@ function validate345(data, { instancePath = "", parentData, parentDataProperty, 
       valid8 = valid8 || _valid7;
       const _mark11 = errors;
       if (!valid8) {
-        const _chosen3 = func88(data3, instancePath + "/lte", vErrors, [_mark9, _mark10, _mark11]);
+        const _chosen3 = func91(data3, instancePath + "/lte", vErrors, [_mark9, _mark10, _mark11]);
         errors = _errs29;
         if (vErrors !== null) {
           if (_errs29) {
@@ -22516,14 +23321,14 @@ function validate345(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate345.errors = vErrors;
+  validate352.errors = vErrors;
   return errors === 0;
 }
-validate345.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate342(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate352.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate349(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate342.evaluated;
+  const evaluated0 = validate349.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -22550,8 +23355,8 @@ function validate342(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema477.properties, key0)) {
-        const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["revision", "creationDate", "planYear", "validFrom", "validTo", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "coinsurance"] }, message: "must NOT have additional properties" };
+      if (!func3.call(schema492.properties, key0)) {
+        const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["revision", "creationDate", "planYear", "validFrom", "validTo", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
         } else {
@@ -22561,98 +23366,116 @@ function validate342(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate343(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate343.errors : append(vErrors, validate343.errors);
+      if (!validate350(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate350.errors : append(vErrors, validate350.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate345(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate345.errors : append(vErrors, validate345.errors);
+      if (!validate352(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate343(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate343.errors : append(vErrors, validate343.errors);
+      if (!validate350(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate350.errors : append(vErrors, validate350.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate345(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate345.errors : append(vErrors, validate345.errors);
+      if (!validate352(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate345(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate345.errors : append(vErrors, validate345.errors);
+      if (!validate352(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate343(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate343.errors : append(vErrors, validate343.errors);
+      if (!validate350(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate350.errors : append(vErrors, validate350.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate343(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate343.errors : append(vErrors, validate343.errors);
+      if (!validate350(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate350.errors : append(vErrors, validate350.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate343(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate343.errors : append(vErrors, validate343.errors);
+      if (!validate350(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate350.errors : append(vErrors, validate350.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate343(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate343.errors : append(vErrors, validate343.errors);
+      if (!validate350(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate350.errors : append(vErrors, validate350.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate343(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate343.errors : append(vErrors, validate343.errors);
+      if (!validate350(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate350.errors : append(vErrors, validate350.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate343(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate343.errors : append(vErrors, validate343.errors);
+      if (!validate350(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate350.errors : append(vErrors, validate350.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate343(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate343.errors : append(vErrors, validate343.errors);
+      if (!validate350(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate350.errors : append(vErrors, validate350.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate343(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate343.errors : append(vErrors, validate343.errors);
+      if (!validate350(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate350.errors : append(vErrors, validate350.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate343(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate343.errors : append(vErrors, validate343.errors);
+      if (!validate350(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate350.errors : append(vErrors, validate350.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate343(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate343.errors : append(vErrors, validate343.errors);
+      if (!validate350(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate350.errors : append(vErrors, validate350.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
+      if (!validate350(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate350.errors : append(vErrors, validate350.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
+      if (!validate350(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate350.errors : append(vErrors, validate350.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
+      if (!validate350(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate350.errors : append(vErrors, validate350.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate343(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate343.errors : append(vErrors, validate343.errors);
+      if (!validate350(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate350.errors : append(vErrors, validate350.errors);
         errors = vErrors.length;
       }
     }
@@ -22665,15 +23488,15 @@ function validate342(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate342.errors = vErrors;
+  validate349.errors = vErrors;
   return errors === 0;
 }
-validate342.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema487 = { type: "string", enum: ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate362(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate349.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema502 = { type: "string", enum: ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate372(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate362.evaluated;
+  const evaluated0 = validate372.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -22712,8 +23535,8 @@ function validate362(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
-      if (!(data0 === "planId" || data0 === "relation" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "name" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/AnyField/enum", keyword: "enum", params: { allowedValues: schema487.enum }, message: "must be equal to one of the allowed values" };
+      if (!(data0 === "planId" || data0 === "relation" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/AnyField/enum", keyword: "enum", params: { allowedValues: schema502.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -22762,15 +23585,15 @@ function validate362(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate362.errors = vErrors;
+  validate372.errors = vErrors;
   return errors === 0;
 }
-validate362.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema489 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { planId: { $ref: "#/$defs/TermText" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
-function validate364(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate372.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema504 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { planId: { $ref: "#/$defs/TermText" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
+function validate374(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate364.evaluated;
+  const evaluated0 = validate374.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -22797,7 +23620,7 @@ function validate364(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema489.properties, key0)) {
+      if (!func3.call(schema504.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planId", "_org", "objectId", "objectType", "planType", "planName.keyword", "issuer", "state", "market", "metalLevel", "name.keyword", "code", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -22808,80 +23631,80 @@ function validate364(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate273(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate273(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate273(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate273(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate273(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate273(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate273(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate273(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate273(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate273(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate273(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate273(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate273(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate273.errors : append(vErrors, validate273.errors);
+      if (!validate277(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
         errors = vErrors.length;
       }
     }
@@ -22894,14 +23717,14 @@ function validate364(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate364.errors = vErrors;
+  validate374.errors = vErrors;
   return errors === 0;
 }
-validate364.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate379(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate374.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate389(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate379.evaluated;
+  const evaluated0 = validate389.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -22930,8 +23753,8 @@ function validate379(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.values !== undefined && func3.call(data, "values")) {
-      if (!validate322(data.values, { instancePath: instancePath + "/values", parentData: data, parentDataProperty: "values", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
+      if (!validate329(data.values, { instancePath: instancePath + "/values", parentData: data, parentDataProperty: "values", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
         errors = vErrors.length;
       }
     }
@@ -22975,15 +23798,15 @@ function validate379(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate379.errors = vErrors;
+  validate389.errors = vErrors;
   return errors === 0;
 }
-validate379.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var wrapper0 = { validate: validate213 };
-function validate383(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate389.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var wrapper0 = { validate: validate214 };
+function validate393(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate383.evaluated;
+  const evaluated0 = validate393.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -23082,7 +23905,7 @@ function validate383(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -23113,16 +23936,16 @@ function validate383(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate383.errors = vErrors;
+  validate393.errors = vErrors;
   evaluated0.props = props0;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate383.evaluated = { dynamicProps: true, dynamicItems: true };
-function validate382(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate393.evaluated = { dynamicProps: true, dynamicItems: true };
+function validate392(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate382.evaluated;
+  const evaluated0 = validate392.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -23142,26 +23965,26 @@ function validate382(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.must !== undefined && func3.call(data, "must")) {
-      if (!validate383(data.must, { instancePath: instancePath + "/must", parentData: data, parentDataProperty: "must", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate393(data.must, { instancePath: instancePath + "/must", parentData: data, parentDataProperty: "must", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
         errors = vErrors.length;
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate383(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate393(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
         errors = vErrors.length;
       }
     }
     if (data.should !== undefined && func3.call(data, "should")) {
-      if (!validate383(data.should, { instancePath: instancePath + "/should", parentData: data, parentDataProperty: "should", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate393(data.should, { instancePath: instancePath + "/should", parentData: data, parentDataProperty: "should", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
         errors = vErrors.length;
       }
     }
     if (data.must_not !== undefined && func3.call(data, "must_not")) {
-      if (!validate383(data.must_not, { instancePath: instancePath + "/must_not", parentData: data, parentDataProperty: "must_not", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate393(data.must_not, { instancePath: instancePath + "/must_not", parentData: data, parentDataProperty: "must_not", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
         errors = vErrors.length;
       }
     }
@@ -23237,20 +24060,20 @@ function validate382(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate382.errors = vErrors;
+  validate392.errors = vErrors;
   return errors === 0;
 }
-validate382.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema495 = { type: "object", additionalProperties: false, required: ["type", "query"], properties: { type: { $ref: "#/$defs/ChildRelation" }, query: { $ref: "#/$defs/SearchQuery" }, score_mode: { type: "string", enum: ["none", "avg", "sum", "max", "min"] }, min_children: { type: "integer", minimum: 1, maximum: 1000 }, max_children: { type: "integer", minimum: 1, maximum: 1000 }, inner_hits: { $ref: "#/$defs/SearchInnerHits" }, boost: { $ref: "#/$defs/Boost" } } };
-var schema496 = { type: "string", enum: ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-var schema500 = { type: "string", enum: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-var schema501 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _score: { $ref: "#/$defs/SortOrder" }, planId: { $ref: "#/$defs/SortOrder" }, revision: { $ref: "#/$defs/SortOrder" }, _org: { $ref: "#/$defs/SortOrder" }, objectId: { $ref: "#/$defs/SortOrder" }, objectType: { $ref: "#/$defs/SortOrder" }, planType: { $ref: "#/$defs/SortOrder" }, creationDate: { $ref: "#/$defs/SortOrder" }, "planName.keyword": { $ref: "#/$defs/SortOrder" }, issuer: { $ref: "#/$defs/SortOrder" }, planYear: { $ref: "#/$defs/SortOrder" }, validFrom: { $ref: "#/$defs/SortOrder" }, validTo: { $ref: "#/$defs/SortOrder" }, state: { $ref: "#/$defs/SortOrder" }, market: { $ref: "#/$defs/SortOrder" }, metalLevel: { $ref: "#/$defs/SortOrder" }, birthCost: { $ref: "#/$defs/SortOrder" }, diabetesCost: { $ref: "#/$defs/SortOrder" }, fractureCost: { $ref: "#/$defs/SortOrder" }, deductible: { $ref: "#/$defs/SortOrder" }, copay: { $ref: "#/$defs/SortOrder" }, familyDeductible: { $ref: "#/$defs/SortOrder" }, drugDeductible: { $ref: "#/$defs/SortOrder" }, familyDrugDeductible: { $ref: "#/$defs/SortOrder" }, outOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimit: { $ref: "#/$defs/SortOrder" }, "name.keyword": { $ref: "#/$defs/SortOrder" }, code: { $ref: "#/$defs/SortOrder" }, covered: { $ref: "#/$defs/SortOrder" }, coinsurance: { $ref: "#/$defs/SortOrder" }, deductibleApplies: { $ref: "#/$defs/SortOrder" } } };
-var schema502 = { anyOf: [{ title: "asc or desc", type: "string", enum: ["asc", "desc"] }, { title: "an object with order", $ref: "#/$defs/SortOrderOptions" }] };
-var schema503 = { type: "object", additionalProperties: false, required: ["order"], properties: { order: { type: "string", enum: ["asc", "desc"] }, missing: { type: "string", enum: ["_first", "_last"] } } };
-function validate393(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate392.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema510 = { type: "object", additionalProperties: false, required: ["type", "query"], properties: { type: { $ref: "#/$defs/ChildRelation" }, query: { $ref: "#/$defs/SearchQuery" }, score_mode: { type: "string", enum: ["none", "avg", "sum", "max", "min"] }, min_children: { type: "integer", minimum: 1, maximum: 1000 }, max_children: { type: "integer", minimum: 1, maximum: 1000 }, inner_hits: { $ref: "#/$defs/SearchInnerHits" }, boost: { $ref: "#/$defs/Boost" } } };
+var schema511 = { type: "string", enum: ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+var schema515 = { type: "string", enum: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+var schema516 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _score: { $ref: "#/$defs/SortOrder" }, planId: { $ref: "#/$defs/SortOrder" }, revision: { $ref: "#/$defs/SortOrder" }, _org: { $ref: "#/$defs/SortOrder" }, objectId: { $ref: "#/$defs/SortOrder" }, objectType: { $ref: "#/$defs/SortOrder" }, planType: { $ref: "#/$defs/SortOrder" }, creationDate: { $ref: "#/$defs/SortOrder" }, "planName.keyword": { $ref: "#/$defs/SortOrder" }, issuer: { $ref: "#/$defs/SortOrder" }, planYear: { $ref: "#/$defs/SortOrder" }, validFrom: { $ref: "#/$defs/SortOrder" }, validTo: { $ref: "#/$defs/SortOrder" }, state: { $ref: "#/$defs/SortOrder" }, market: { $ref: "#/$defs/SortOrder" }, metalLevel: { $ref: "#/$defs/SortOrder" }, birthCost: { $ref: "#/$defs/SortOrder" }, diabetesCost: { $ref: "#/$defs/SortOrder" }, fractureCost: { $ref: "#/$defs/SortOrder" }, deductible: { $ref: "#/$defs/SortOrder" }, copay: { $ref: "#/$defs/SortOrder" }, familyDeductible: { $ref: "#/$defs/SortOrder" }, drugDeductible: { $ref: "#/$defs/SortOrder" }, familyDrugDeductible: { $ref: "#/$defs/SortOrder" }, outOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/SortOrder" }, "name.keyword": { $ref: "#/$defs/SortOrder" }, code: { $ref: "#/$defs/SortOrder" }, covered: { $ref: "#/$defs/SortOrder" }, coinsurance: { $ref: "#/$defs/SortOrder" }, deductibleApplies: { $ref: "#/$defs/SortOrder" } } };
+var schema517 = { anyOf: [{ title: "asc or desc", type: "string", enum: ["asc", "desc"] }, { title: "an object with order", $ref: "#/$defs/SortOrderOptions" }] };
+var schema518 = { type: "object", additionalProperties: false, required: ["order"], properties: { order: { type: "string", enum: ["asc", "desc"] }, missing: { type: "string", enum: ["_first", "_last"] } } };
+function validate403(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate393.evaluated;
+  const evaluated0 = validate403.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -23271,7 +24094,7 @@ function validate393(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "asc" || data === "desc")) {
-    const err1 = { instancePath, schemaPath: "#/anyOf/0/enum", keyword: "enum", params: { allowedValues: schema502.anyOf[0].enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/anyOf/0/enum", keyword: "enum", params: { allowedValues: schema517.anyOf[0].enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -23316,7 +24139,7 @@ function validate393(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "asc" || data0 === "desc")) {
-        const err5 = { instancePath: instancePath + "/order", schemaPath: "#/$defs/SortOrderOptions/properties/order/enum", keyword: "enum", params: { allowedValues: schema503.properties.order.enum }, message: "must be equal to one of the allowed values" };
+        const err5 = { instancePath: instancePath + "/order", schemaPath: "#/$defs/SortOrderOptions/properties/order/enum", keyword: "enum", params: { allowedValues: schema518.properties.order.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -23337,7 +24160,7 @@ function validate393(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "_first" || data1 === "_last")) {
-        const err7 = { instancePath: instancePath + "/missing", schemaPath: "#/$defs/SortOrderOptions/properties/missing/enum", keyword: "enum", params: { allowedValues: schema503.properties.missing.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/missing", schemaPath: "#/$defs/SortOrderOptions/properties/missing/enum", keyword: "enum", params: { allowedValues: schema518.properties.missing.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -23362,7 +24185,7 @@ function validate393(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -23393,15 +24216,15 @@ function validate393(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate393.errors = vErrors;
+  validate403.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate393.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate392(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate403.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate402(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate392.evaluated;
+  const evaluated0 = validate402.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -23428,8 +24251,8 @@ function validate392(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema501.properties, key0)) {
-        const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
+      if (!func3.call(schema516.properties, key0)) {
+        const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
         } else {
@@ -23439,188 +24262,206 @@ function validate392(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._score !== undefined && func3.call(data, "_score")) {
-      if (!validate393(data._score, { instancePath: instancePath + "/_score", parentData: data, parentDataProperty: "_score", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data._score, { instancePath: instancePath + "/_score", parentData: data, parentDataProperty: "_score", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate393(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate393(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate393(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate393(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate393(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate393(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate393(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate393(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate393(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate393(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate393(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate393(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate393(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate393(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate393(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate393(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate393(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate393(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate393(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate393(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate393(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate393(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate393(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate393(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate393(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
+      if (!validate403(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
+      if (!validate403(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
+      if (!validate403(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate393(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate393(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate393(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate393(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate393(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate393.errors : append(vErrors, validate393.errors);
+      if (!validate403(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
         errors = vErrors.length;
       }
     }
@@ -23633,14 +24474,14 @@ function validate392(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate392.errors = vErrors;
+  validate402.errors = vErrors;
   return errors === 0;
 }
-validate392.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate391(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate402.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate401(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate391.evaluated;
+  const evaluated0 = validate401.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -23689,8 +24530,8 @@ function validate391(data, { instancePath = "", parentData, parentDataProperty, 
           }
           errors++;
         }
-        if (!(data0 === "_score" || data0 === "planId" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SortField/enum", keyword: "enum", params: { allowedValues: schema500.enum }, message: "must be equal to one of the allowed values" };
+        if (!(data0 === "_score" || data0 === "planId" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SortField/enum", keyword: "enum", params: { allowedValues: schema515.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -23702,15 +24543,15 @@ function validate391(data, { instancePath = "", parentData, parentDataProperty, 
         valid3 = valid3 || _valid1;
         const _mark1 = errors;
         const _errs9 = errors;
-        if (!validate392(data0, { instancePath: instancePath + "/" + i0, parentData: data, parentDataProperty: i0, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate392.errors : append(vErrors, validate392.errors);
+        if (!validate402(data0, { instancePath: instancePath + "/" + i0, parentData: data, parentDataProperty: i0, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate402.errors : append(vErrors, validate402.errors);
           errors = vErrors.length;
         }
         var _valid2 = _errs9 === errors;
         valid3 = valid3 || _valid2;
         const _mark2 = errors;
         if (!valid3) {
-          const _chosen0 = func88(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2]);
+          const _chosen0 = func91(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2]);
           errors = _errs5;
           if (vErrors !== null) {
             if (_errs5) {
@@ -23777,16 +24618,16 @@ function validate391(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate391.errors = vErrors;
+  validate401.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate391.evaluated = { dynamicProps: false, dynamicItems: true };
-var schema504 = { type: "object", additionalProperties: false, required: ["fields"], properties: { fields: { $ref: "#/$defs/HighlightFields" }, pre_tags: { $ref: "#/$defs/HighlightTags" }, post_tags: { $ref: "#/$defs/HighlightTags" }, encoder: { type: "string", enum: ["default", "html"] } } };
-function validate428(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate401.evaluated = { dynamicProps: false, dynamicItems: true };
+var schema519 = { type: "object", additionalProperties: false, required: ["fields"], properties: { fields: { $ref: "#/$defs/HighlightFields" }, pre_tags: { $ref: "#/$defs/HighlightTags" }, post_tags: { $ref: "#/$defs/HighlightTags" }, encoder: { type: "string", enum: ["default", "html"] } } };
+function validate441(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate428.evaluated;
+  const evaluated0 = validate441.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -23999,14 +24840,14 @@ function validate428(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate428.errors = vErrors;
+  validate441.errors = vErrors;
   return errors === 0;
 }
-validate428.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate427(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate441.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate440(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate427.evaluated;
+  const evaluated0 = validate440.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -24035,8 +24876,8 @@ function validate427(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.fields !== undefined && func3.call(data, "fields")) {
-      if (!validate428(data.fields, { instancePath: instancePath + "/fields", parentData: data, parentDataProperty: "fields", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate428.errors : append(vErrors, validate428.errors);
+      if (!validate441(data.fields, { instancePath: instancePath + "/fields", parentData: data, parentDataProperty: "fields", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate441.errors : append(vErrors, validate441.errors);
         errors = vErrors.length;
       }
     }
@@ -24274,7 +25115,7 @@ function validate427(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data5 === "default" || data5 === "html")) {
-        const err21 = { instancePath: instancePath + "/encoder", schemaPath: "#/properties/encoder/enum", keyword: "enum", params: { allowedValues: schema504.properties.encoder.enum }, message: "must be equal to one of the allowed values" };
+        const err21 = { instancePath: instancePath + "/encoder", schemaPath: "#/properties/encoder/enum", keyword: "enum", params: { allowedValues: schema519.properties.encoder.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err21];
         } else {
@@ -24292,15 +25133,15 @@ function validate427(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate427.errors = vErrors;
+  validate440.errors = vErrors;
   return errors === 0;
 }
-validate427.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema511 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate433(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate440.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema526 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate446(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate433.evaluated;
+  const evaluated0 = validate446.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -24345,8 +25186,8 @@ function validate433(data, { instancePath = "", parentData, parentDataProperty, 
           }
           errors++;
         }
-        if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema511.enum }, message: "must be equal to one of the allowed values" };
+        if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema526.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -24390,15 +25231,15 @@ function validate433(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate433.errors = vErrors;
+  validate446.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate433.evaluated = { dynamicProps: false, dynamicItems: true };
-function validate432(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate446.evaluated = { dynamicProps: false, dynamicItems: true };
+function validate445(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate432.evaluated;
+  const evaluated0 = validate445.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -24418,14 +25259,14 @@ function validate432(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.includes !== undefined && func3.call(data, "includes")) {
-      if (!validate433(data.includes, { instancePath: instancePath + "/includes", parentData: data, parentDataProperty: "includes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate433.errors : append(vErrors, validate433.errors);
+      if (!validate446(data.includes, { instancePath: instancePath + "/includes", parentData: data, parentDataProperty: "includes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate446.errors : append(vErrors, validate446.errors);
         errors = vErrors.length;
       }
     }
     if (data.excludes !== undefined && func3.call(data, "excludes")) {
-      if (!validate433(data.excludes, { instancePath: instancePath + "/excludes", parentData: data, parentDataProperty: "excludes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate433.errors : append(vErrors, validate433.errors);
+      if (!validate446(data.excludes, { instancePath: instancePath + "/excludes", parentData: data, parentDataProperty: "excludes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate446.errors : append(vErrors, validate446.errors);
         errors = vErrors.length;
       }
     }
@@ -24438,14 +25279,14 @@ function validate432(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate432.errors = vErrors;
+  validate445.errors = vErrors;
   return errors === 0;
 }
-validate432.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate431(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate445.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate444(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate431.evaluated;
+  const evaluated0 = validate444.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -24478,8 +25319,8 @@ function validate431(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  if (!(data === "_org" || data === "objectId" || data === "objectType" || data === "planType" || data === "creationDate" || data === "planName" || data === "issuer" || data === "planYear" || data === "validFrom" || data === "validTo" || data === "state" || data === "market" || data === "metalLevel" || data === "birthCost" || data === "diabetesCost" || data === "fractureCost" || data === "deductible" || data === "copay" || data === "familyDeductible" || data === "drugDeductible" || data === "familyDrugDeductible" || data === "outOfPocketLimit" || data === "familyOutOfPocketLimit" || data === "name" || data === "code" || data === "covered" || data === "coinsurance" || data === "deductibleApplies")) {
-    const err2 = { instancePath, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema511.enum }, message: "must be equal to one of the allowed values" };
+  if (!(data === "_org" || data === "objectId" || data === "objectType" || data === "planType" || data === "creationDate" || data === "planName" || data === "issuer" || data === "planYear" || data === "validFrom" || data === "validTo" || data === "state" || data === "market" || data === "metalLevel" || data === "birthCost" || data === "diabetesCost" || data === "fractureCost" || data === "deductible" || data === "copay" || data === "familyDeductible" || data === "drugDeductible" || data === "familyDrugDeductible" || data === "outOfPocketLimit" || data === "familyOutOfPocketLimit" || data === "familyDeductiblePerPerson" || data === "familyDrugDeductiblePerPerson" || data === "familyOutOfPocketLimitPerPerson" || data === "name" || data === "code" || data === "covered" || data === "coinsurance" || data === "deductibleApplies")) {
+    const err2 = { instancePath, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema526.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err2];
     } else {
@@ -24529,8 +25370,8 @@ function validate431(data, { instancePath = "", parentData, parentDataProperty, 
           }
           errors++;
         }
-        if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err5 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema511.enum }, message: "must be equal to one of the allowed values" };
+        if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
+          const err5 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema526.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err5];
           } else {
@@ -24578,8 +25419,8 @@ function validate431(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid2;
   const _mark3 = errors;
   const _errs14 = errors;
-  if (!validate432(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
+  if (!validate445(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate445.errors : append(vErrors, validate445.errors);
     errors = vErrors.length;
   }
   var _valid4 = _errs14 === errors;
@@ -24589,7 +25430,7 @@ function validate431(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid4;
   const _mark4 = errors;
   if (!valid0) {
-    const _chosen0 = func88(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2, _mark3, _mark4]);
+    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2, _mark3, _mark4]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -24620,16 +25461,16 @@ function validate431(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate431.errors = vErrors;
+  validate444.errors = vErrors;
   evaluated0.props = props0;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate431.evaluated = { dynamicProps: true, dynamicItems: true };
-function validate390(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate444.evaluated = { dynamicProps: true, dynamicItems: true };
+function validate400(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate390.evaluated;
+  const evaluated0 = validate400.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -24721,20 +25562,20 @@ function validate390(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
-      if (!validate391(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate401(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate401.errors : append(vErrors, validate401.errors);
         errors = vErrors.length;
       }
     }
     if (data.highlight !== undefined && func3.call(data, "highlight")) {
-      if (!validate427(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate427.errors : append(vErrors, validate427.errors);
+      if (!validate440(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate440.errors : append(vErrors, validate440.errors);
         errors = vErrors.length;
       }
     }
     if (data._source !== undefined && func3.call(data, "_source")) {
-      if (!validate431(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate431.errors : append(vErrors, validate431.errors);
+      if (!validate444(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate444.errors : append(vErrors, validate444.errors);
         errors = vErrors.length;
       }
     }
@@ -24747,14 +25588,14 @@ function validate390(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate390.errors = vErrors;
+  validate400.errors = vErrors;
   return errors === 0;
 }
-validate390.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate389(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate400.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate399(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate389.evaluated;
+  const evaluated0 = validate399.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -24803,7 +25644,7 @@ function validate389(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema496.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema511.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -24830,7 +25671,7 @@ function validate389(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data2 === "none" || data2 === "avg" || data2 === "sum" || data2 === "max" || data2 === "min")) {
-        const err6 = { instancePath: instancePath + "/score_mode", schemaPath: "#/properties/score_mode/enum", keyword: "enum", params: { allowedValues: schema495.properties.score_mode.enum }, message: "must be equal to one of the allowed values" };
+        const err6 = { instancePath: instancePath + "/score_mode", schemaPath: "#/properties/score_mode/enum", keyword: "enum", params: { allowedValues: schema510.properties.score_mode.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err6];
         } else {
@@ -24904,8 +25745,8 @@ function validate389(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.inner_hits !== undefined && func3.call(data, "inner_hits")) {
-      if (!validate390(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate390.errors : append(vErrors, validate390.errors);
+      if (!validate400(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
         errors = vErrors.length;
       }
     }
@@ -24949,15 +25790,15 @@ function validate389(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate389.errors = vErrors;
+  validate399.errors = vErrors;
   return errors === 0;
 }
-validate389.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema518 = { type: "string", enum: ["plan", "linkedPlanService", "linkedPlanServices"] };
-function validate440(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate399.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema533 = { type: "string", enum: ["plan", "linkedPlanService", "linkedPlanServices"] };
+function validate453(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate440.evaluated;
+  const evaluated0 = validate453.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -25006,7 +25847,7 @@ function validate440(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "plan" || data0 === "linkedPlanService" || data0 === "linkedPlanServices")) {
-        const err4 = { instancePath: instancePath + "/parent_type", schemaPath: "#/$defs/ParentRelation/enum", keyword: "enum", params: { allowedValues: schema518.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/parent_type", schemaPath: "#/$defs/ParentRelation/enum", keyword: "enum", params: { allowedValues: schema533.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -25033,8 +25874,8 @@ function validate440(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.inner_hits !== undefined && func3.call(data, "inner_hits")) {
-      if (!validate390(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate390.errors : append(vErrors, validate390.errors);
+      if (!validate400(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
         errors = vErrors.length;
       }
     }
@@ -25078,14 +25919,14 @@ function validate440(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate440.errors = vErrors;
+  validate453.errors = vErrors;
   return errors === 0;
 }
-validate440.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate443(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate453.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate456(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate443.evaluated;
+  const evaluated0 = validate456.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -25134,7 +25975,7 @@ function validate443(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema496.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema511.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -25223,14 +26064,14 @@ function validate443(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate443.errors = vErrors;
+  validate456.errors = vErrors;
   return errors === 0;
 }
-validate443.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate445(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate456.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate458(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate445.evaluated;
+  const evaluated0 = validate458.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -25289,14 +26130,14 @@ function validate445(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate445.errors = vErrors;
+  validate458.errors = vErrors;
   return errors === 0;
 }
-validate445.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate213(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate458.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate214(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate213.evaluated;
+  const evaluated0 = validate214.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -25323,7 +26164,7 @@ function validate213(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema409.properties, key0)) {
+      if (!func3.call(schema421.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["match", "match_phrase", "multi_match", "term", "terms", "range", "exists", "prefix", "ids", "bool", "has_child", "has_parent", "parent_id", "match_all"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -25334,86 +26175,86 @@ function validate213(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.match !== undefined && func3.call(data, "match")) {
-      if (!validate214(data.match, { instancePath: instancePath + "/match", parentData: data, parentDataProperty: "match", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate214.errors : append(vErrors, validate214.errors);
+      if (!validate215(data.match, { instancePath: instancePath + "/match", parentData: data, parentDataProperty: "match", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate215.errors : append(vErrors, validate215.errors);
         errors = vErrors.length;
       }
     }
     if (data.match_phrase !== undefined && func3.call(data, "match_phrase")) {
-      if (!validate263(data.match_phrase, { instancePath: instancePath + "/match_phrase", parentData: data, parentDataProperty: "match_phrase", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate263.errors : append(vErrors, validate263.errors);
+      if (!validate267(data.match_phrase, { instancePath: instancePath + "/match_phrase", parentData: data, parentDataProperty: "match_phrase", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate267.errors : append(vErrors, validate267.errors);
         errors = vErrors.length;
       }
     }
     if (data.multi_match !== undefined && func3.call(data, "multi_match")) {
-      if (!validate270(data.multi_match, { instancePath: instancePath + "/multi_match", parentData: data, parentDataProperty: "multi_match", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate270.errors : append(vErrors, validate270.errors);
+      if (!validate274(data.multi_match, { instancePath: instancePath + "/multi_match", parentData: data, parentDataProperty: "multi_match", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate274.errors : append(vErrors, validate274.errors);
         errors = vErrors.length;
       }
     }
     if (data.term !== undefined && func3.call(data, "term")) {
-      if (!validate272(data.term, { instancePath: instancePath + "/term", parentData: data, parentDataProperty: "term", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate272.errors : append(vErrors, validate272.errors);
+      if (!validate276(data.term, { instancePath: instancePath + "/term", parentData: data, parentDataProperty: "term", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate276.errors : append(vErrors, validate276.errors);
         errors = vErrors.length;
       }
     }
     if (data.terms !== undefined && func3.call(data, "terms")) {
-      if (!validate321(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
+      if (!validate328(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate328.errors : append(vErrors, validate328.errors);
         errors = vErrors.length;
       }
     }
     if (data.range !== undefined && func3.call(data, "range")) {
-      if (!validate342(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate342.errors : append(vErrors, validate342.errors);
+      if (!validate349(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate349.errors : append(vErrors, validate349.errors);
         errors = vErrors.length;
       }
     }
     if (data.exists !== undefined && func3.call(data, "exists")) {
-      if (!validate362(data.exists, { instancePath: instancePath + "/exists", parentData: data, parentDataProperty: "exists", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate362.errors : append(vErrors, validate362.errors);
+      if (!validate372(data.exists, { instancePath: instancePath + "/exists", parentData: data, parentDataProperty: "exists", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate372.errors : append(vErrors, validate372.errors);
         errors = vErrors.length;
       }
     }
     if (data.prefix !== undefined && func3.call(data, "prefix")) {
-      if (!validate364(data.prefix, { instancePath: instancePath + "/prefix", parentData: data, parentDataProperty: "prefix", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate364.errors : append(vErrors, validate364.errors);
+      if (!validate374(data.prefix, { instancePath: instancePath + "/prefix", parentData: data, parentDataProperty: "prefix", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
         errors = vErrors.length;
       }
     }
     if (data.ids !== undefined && func3.call(data, "ids")) {
-      if (!validate379(data.ids, { instancePath: instancePath + "/ids", parentData: data, parentDataProperty: "ids", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate379.errors : append(vErrors, validate379.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.bool !== undefined && func3.call(data, "bool")) {
-      if (!validate382(data.bool, { instancePath: instancePath + "/bool", parentData: data, parentDataProperty: "bool", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.has_child !== undefined && func3.call(data, "has_child")) {
-      if (!validate389(data.has_child, { instancePath: instancePath + "/has_child", parentData: data, parentDataProperty: "has_child", rootData, dynamicAnchors })) {
+      if (!validate389(data.ids, { instancePath: instancePath + "/ids", parentData: data, parentDataProperty: "ids", rootData, dynamicAnchors })) {
         vErrors = vErrors === null ? validate389.errors : append(vErrors, validate389.errors);
         errors = vErrors.length;
       }
     }
+    if (data.bool !== undefined && func3.call(data, "bool")) {
+      if (!validate392(data.bool, { instancePath: instancePath + "/bool", parentData: data, parentDataProperty: "bool", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate392.errors : append(vErrors, validate392.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.has_child !== undefined && func3.call(data, "has_child")) {
+      if (!validate399(data.has_child, { instancePath: instancePath + "/has_child", parentData: data, parentDataProperty: "has_child", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate399.errors : append(vErrors, validate399.errors);
+        errors = vErrors.length;
+      }
+    }
     if (data.has_parent !== undefined && func3.call(data, "has_parent")) {
-      if (!validate440(data.has_parent, { instancePath: instancePath + "/has_parent", parentData: data, parentDataProperty: "has_parent", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate440.errors : append(vErrors, validate440.errors);
+      if (!validate453(data.has_parent, { instancePath: instancePath + "/has_parent", parentData: data, parentDataProperty: "has_parent", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate453.errors : append(vErrors, validate453.errors);
         errors = vErrors.length;
       }
     }
     if (data.parent_id !== undefined && func3.call(data, "parent_id")) {
-      if (!validate443(data.parent_id, { instancePath: instancePath + "/parent_id", parentData: data, parentDataProperty: "parent_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate443.errors : append(vErrors, validate443.errors);
+      if (!validate456(data.parent_id, { instancePath: instancePath + "/parent_id", parentData: data, parentDataProperty: "parent_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate456.errors : append(vErrors, validate456.errors);
         errors = vErrors.length;
       }
     }
     if (data.match_all !== undefined && func3.call(data, "match_all")) {
-      if (!validate445(data.match_all, { instancePath: instancePath + "/match_all", parentData: data, parentDataProperty: "match_all", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate445.errors : append(vErrors, validate445.errors);
+      if (!validate458(data.match_all, { instancePath: instancePath + "/match_all", parentData: data, parentDataProperty: "match_all", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate458.errors : append(vErrors, validate458.errors);
         errors = vErrors.length;
       }
     }
@@ -25426,17 +26267,17 @@ function validate213(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate213.errors = vErrors;
+  validate214.errors = vErrors;
   return errors === 0;
 }
-validate213.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema528 = { type: "object", additionalProperties: false, properties: { terms: { $ref: "#/$defs/TermsAggregation" }, stats: { $ref: "#/$defs/StatsAggregation" }, percentiles: { $ref: "#/$defs/PercentilesAggregation" }, range: { $ref: "#/$defs/RangeAggregation" }, histogram: { $ref: "#/$defs/HistogramAggregation" }, date_histogram: { $ref: "#/$defs/DateHistogramAggregation" }, filter: { $ref: "#/$defs/SearchQuery" }, children: { $ref: "#/$defs/JoinAggregation" }, parent: { $ref: "#/$defs/JoinAggregation" }, aggs: { $ref: "#/$defs/SearchAggregations" } } };
-var schema529 = { type: "object", additionalProperties: false, required: ["field"], properties: { field: { $ref: "#/$defs/GroupField" }, size: { type: "integer", minimum: 1, maximum: 100 }, missing: { anyOf: [{ title: "a text", $ref: "#/$defs/SearchText" }, { title: "a number", type: "number" }, { title: "a boolean", type: "boolean" }] }, order: { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _count: { type: "string", enum: ["desc"] }, _key: { type: "string", enum: ["asc", "desc"] } } } } };
-var schema530 = { type: "string", enum: ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate451(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate214.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema543 = { type: "object", additionalProperties: false, properties: { terms: { $ref: "#/$defs/TermsAggregation" }, stats: { $ref: "#/$defs/StatsAggregation" }, percentiles: { $ref: "#/$defs/PercentilesAggregation" }, range: { $ref: "#/$defs/RangeAggregation" }, histogram: { $ref: "#/$defs/HistogramAggregation" }, date_histogram: { $ref: "#/$defs/DateHistogramAggregation" }, filter: { $ref: "#/$defs/SearchQuery" }, children: { $ref: "#/$defs/JoinAggregation" }, parent: { $ref: "#/$defs/JoinAggregation" }, aggs: { $ref: "#/$defs/SearchAggregations" } } };
+var schema544 = { type: "object", additionalProperties: false, required: ["field"], properties: { field: { $ref: "#/$defs/GroupField" }, size: { type: "integer", minimum: 1, maximum: 100 }, missing: { anyOf: [{ title: "a text", $ref: "#/$defs/SearchText" }, { title: "a number", type: "number" }, { title: "a boolean", type: "boolean" }] }, order: { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _count: { type: "string", enum: ["desc"] }, _key: { type: "string", enum: ["asc", "desc"] } } } } };
+var schema545 = { type: "string", enum: ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate464(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate451.evaluated;
+  const evaluated0 = validate464.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -25475,8 +26316,8 @@ function validate451(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
-      if (!(data0 === "planId" || data0 === "relation" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/GroupField/enum", keyword: "enum", params: { allowedValues: schema530.enum }, message: "must be equal to one of the allowed values" };
+      if (!(data0 === "planId" || data0 === "relation" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/GroupField/enum", keyword: "enum", params: { allowedValues: schema545.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -25590,7 +26431,7 @@ function validate451(data, { instancePath = "", parentData, parentDataProperty, 
       valid2 = valid2 || _valid2;
       const _mark3 = errors;
       if (!valid2) {
-        const _chosen0 = func88(data2, instancePath + "/missing", vErrors, [_mark0, _mark1, _mark2, _mark3]);
+        const _chosen0 = func91(data2, instancePath + "/missing", vErrors, [_mark0, _mark1, _mark2, _mark3]);
         errors = _errs8;
         if (vErrors !== null) {
           if (_errs8) {
@@ -25666,7 +26507,7 @@ function validate451(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data4 === "desc")) {
-            const err18 = { instancePath: instancePath + "/order/_count", schemaPath: "#/properties/order/properties/_count/enum", keyword: "enum", params: { allowedValues: schema529.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" };
+            const err18 = { instancePath: instancePath + "/order/_count", schemaPath: "#/properties/order/properties/_count/enum", keyword: "enum", params: { allowedValues: schema544.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err18];
             } else {
@@ -25687,7 +26528,7 @@ function validate451(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data5 === "asc" || data5 === "desc")) {
-            const err20 = { instancePath: instancePath + "/order/_key", schemaPath: "#/properties/order/properties/_key/enum", keyword: "enum", params: { allowedValues: schema529.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" };
+            const err20 = { instancePath: instancePath + "/order/_key", schemaPath: "#/properties/order/properties/_key/enum", keyword: "enum", params: { allowedValues: schema544.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err20];
             } else {
@@ -25715,15 +26556,15 @@ function validate451(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate451.errors = vErrors;
+  validate464.errors = vErrors;
   return errors === 0;
 }
-validate451.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema533 = { type: "string", enum: ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "coinsurance"] };
-function validate453(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate464.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema548 = { type: "string", enum: ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
+function validate466(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate453.evaluated;
+  const evaluated0 = validate466.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -25762,8 +26603,8 @@ function validate453(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
-      if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "coinsurance")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema533.enum }, message: "must be equal to one of the allowed values" };
+      if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema548.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -25781,14 +26622,14 @@ function validate453(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate453.errors = vErrors;
+  validate466.errors = vErrors;
   return errors === 0;
 }
-validate453.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate455(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate466.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate468(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate455.evaluated;
+  const evaluated0 = validate468.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -25827,8 +26668,8 @@ function validate455(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
-      if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "coinsurance")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema533.enum }, message: "must be equal to one of the allowed values" };
+      if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema548.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -25948,14 +26789,14 @@ function validate455(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate455.errors = vErrors;
+  validate468.errors = vErrors;
   return errors === 0;
 }
-validate455.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate457(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate468.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate470(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate457.evaluated;
+  const evaluated0 = validate470.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -26003,8 +26844,8 @@ function validate457(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
-      if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "coinsurance")) {
-        const err4 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema533.enum }, message: "must be equal to one of the allowed values" };
+      if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
+        const err4 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema548.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -26190,14 +27031,14 @@ function validate457(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate457.errors = vErrors;
+  validate470.errors = vErrors;
   return errors === 0;
 }
-validate457.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate459(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate470.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate472(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate459.evaluated;
+  const evaluated0 = validate472.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -26254,8 +27095,8 @@ function validate459(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
-      if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "coinsurance")) {
-        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema533.enum }, message: "must be equal to one of the allowed values" };
+      if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
+        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema548.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -26393,16 +27234,16 @@ function validate459(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate459.errors = vErrors;
+  validate472.errors = vErrors;
   return errors === 0;
 }
-validate459.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema541 = { type: "object", additionalProperties: false, required: ["field", "calendar_interval", "hard_bounds"], properties: { field: { $ref: "#/$defs/DateField" }, calendar_interval: { type: "string", enum: ["day", "week", "month", "quarter", "year"] }, min_doc_count: { type: "integer", minimum: 0, maximum: 1e6 }, hard_bounds: { type: "object", additionalProperties: false, required: ["min", "max"], properties: { min: { $ref: "#/$defs/CalendarDate" }, max: { $ref: "#/$defs/CalendarDate" } } } } };
-var schema542 = { type: "string", enum: ["creationDate", "validFrom", "validTo"] };
-function validate461(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate472.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema556 = { type: "object", additionalProperties: false, required: ["field", "calendar_interval", "hard_bounds"], properties: { field: { $ref: "#/$defs/DateField" }, calendar_interval: { type: "string", enum: ["day", "week", "month", "quarter", "year"] }, min_doc_count: { type: "integer", minimum: 0, maximum: 1e6 }, hard_bounds: { type: "object", additionalProperties: false, required: ["min", "max"], properties: { min: { $ref: "#/$defs/CalendarDate" }, max: { $ref: "#/$defs/CalendarDate" } } } } };
+var schema557 = { type: "string", enum: ["creationDate", "validFrom", "validTo"] };
+function validate474(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate461.evaluated;
+  const evaluated0 = validate474.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -26460,7 +27301,7 @@ function validate461(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "creationDate" || data0 === "validFrom" || data0 === "validTo")) {
-        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/DateField/enum", keyword: "enum", params: { allowedValues: schema542.enum }, message: "must be equal to one of the allowed values" };
+        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/DateField/enum", keyword: "enum", params: { allowedValues: schema557.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -26481,7 +27322,7 @@ function validate461(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "day" || data1 === "week" || data1 === "month" || data1 === "quarter" || data1 === "year")) {
-        const err7 = { instancePath: instancePath + "/calendar_interval", schemaPath: "#/properties/calendar_interval/enum", keyword: "enum", params: { allowedValues: schema541.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/calendar_interval", schemaPath: "#/properties/calendar_interval/enum", keyword: "enum", params: { allowedValues: schema556.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -26606,7 +27447,7 @@ function validate461(data, { instancePath = "", parentData, parentDataProperty, 
           valid4 = valid4 || _valid1;
           const _mark2 = errors;
           if (!valid4) {
-            const _chosen0 = func88(data4, instancePath + "/hard_bounds/min", vErrors, [_mark0, _mark1, _mark2]);
+            const _chosen0 = func91(data4, instancePath + "/hard_bounds/min", vErrors, [_mark0, _mark1, _mark2]);
             errors = _errs15;
             if (vErrors !== null) {
               if (_errs15) {
@@ -26718,7 +27559,7 @@ function validate461(data, { instancePath = "", parentData, parentDataProperty, 
           valid6 = valid6 || _valid3;
           const _mark5 = errors;
           if (!valid6) {
-            const _chosen1 = func88(data5, instancePath + "/hard_bounds/max", vErrors, [_mark3, _mark4, _mark5]);
+            const _chosen1 = func91(data5, instancePath + "/hard_bounds/max", vErrors, [_mark3, _mark4, _mark5]);
             errors = _errs23;
             if (vErrors !== null) {
               if (_errs23) {
@@ -26797,14 +27638,14 @@ function validate461(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate461.errors = vErrors;
+  validate474.errors = vErrors;
   return errors === 0;
 }
-validate461.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate464(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate474.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate477(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate464.evaluated;
+  const evaluated0 = validate477.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -26844,7 +27685,7 @@ function validate464(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err3 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema496.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema511.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -26862,15 +27703,15 @@ function validate464(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate464.errors = vErrors;
+  validate477.errors = vErrors;
   return errors === 0;
 }
-validate464.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var wrapper4 = { validate: validate449 };
-function validate450(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate477.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var wrapper4 = { validate: validate462 };
+function validate463(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate450.evaluated;
+  const evaluated0 = validate463.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -26879,7 +27720,7 @@ function validate450(data, { instancePath = "", parentData, parentDataProperty, 
   }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema528.properties, key0)) {
+      if (!func3.call(schema543.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["terms", "stats", "percentiles", "range", "histogram", "date_histogram", "filter", "children", "parent", "aggs"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -26890,56 +27731,56 @@ function validate450(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.terms !== undefined && func3.call(data, "terms")) {
-      if (!validate451(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate464(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate464.errors : append(vErrors, validate464.errors);
         errors = vErrors.length;
       }
     }
     if (data.stats !== undefined && func3.call(data, "stats")) {
-      if (!validate453(data.stats, { instancePath: instancePath + "/stats", parentData: data, parentDataProperty: "stats", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate453.errors : append(vErrors, validate453.errors);
+      if (!validate466(data.stats, { instancePath: instancePath + "/stats", parentData: data, parentDataProperty: "stats", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate466.errors : append(vErrors, validate466.errors);
         errors = vErrors.length;
       }
     }
     if (data.percentiles !== undefined && func3.call(data, "percentiles")) {
-      if (!validate455(data.percentiles, { instancePath: instancePath + "/percentiles", parentData: data, parentDataProperty: "percentiles", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate468(data.percentiles, { instancePath: instancePath + "/percentiles", parentData: data, parentDataProperty: "percentiles", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate468.errors : append(vErrors, validate468.errors);
         errors = vErrors.length;
       }
     }
     if (data.range !== undefined && func3.call(data, "range")) {
-      if (!validate457(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
+      if (!validate470(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate470.errors : append(vErrors, validate470.errors);
         errors = vErrors.length;
       }
     }
     if (data.histogram !== undefined && func3.call(data, "histogram")) {
-      if (!validate459(data.histogram, { instancePath: instancePath + "/histogram", parentData: data, parentDataProperty: "histogram", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate472(data.histogram, { instancePath: instancePath + "/histogram", parentData: data, parentDataProperty: "histogram", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate472.errors : append(vErrors, validate472.errors);
         errors = vErrors.length;
       }
     }
     if (data.date_histogram !== undefined && func3.call(data, "date_histogram")) {
-      if (!validate461(data.date_histogram, { instancePath: instancePath + "/date_histogram", parentData: data, parentDataProperty: "date_histogram", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate461.errors : append(vErrors, validate461.errors);
+      if (!validate474(data.date_histogram, { instancePath: instancePath + "/date_histogram", parentData: data, parentDataProperty: "date_histogram", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate474.errors : append(vErrors, validate474.errors);
         errors = vErrors.length;
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate213(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate213.errors : append(vErrors, validate213.errors);
+      if (!validate214(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate214.errors : append(vErrors, validate214.errors);
         errors = vErrors.length;
       }
     }
     if (data.children !== undefined && func3.call(data, "children")) {
-      if (!validate464(data.children, { instancePath: instancePath + "/children", parentData: data, parentDataProperty: "children", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate464.errors : append(vErrors, validate464.errors);
+      if (!validate477(data.children, { instancePath: instancePath + "/children", parentData: data, parentDataProperty: "children", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate477.errors : append(vErrors, validate477.errors);
         errors = vErrors.length;
       }
     }
     if (data.parent !== undefined && func3.call(data, "parent")) {
-      if (!validate464(data.parent, { instancePath: instancePath + "/parent", parentData: data, parentDataProperty: "parent", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate464.errors : append(vErrors, validate464.errors);
+      if (!validate477(data.parent, { instancePath: instancePath + "/parent", parentData: data, parentDataProperty: "parent", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate477.errors : append(vErrors, validate477.errors);
         errors = vErrors.length;
       }
     }
@@ -26958,14 +27799,14 @@ function validate450(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate450.errors = vErrors;
+  validate463.errors = vErrors;
   return errors === 0;
 }
-validate450.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate449(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate463.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate462(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate449.evaluated;
+  const evaluated0 = validate462.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27033,8 +27874,8 @@ function validate449(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     for (const key1 of Object.keys(data)) {
-      if (!validate450(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate450.errors : append(vErrors, validate450.errors);
+      if (!validate463(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate463.errors : append(vErrors, validate463.errors);
         errors = vErrors.length;
       }
     }
@@ -27047,14 +27888,14 @@ function validate449(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate449.errors = vErrors;
+  validate462.errors = vErrors;
   return errors === 0;
 }
-validate449.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1024(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate462.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1049(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1024.evaluated;
+  const evaluated0 = validate1049.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27063,7 +27904,7 @@ function validate1024(data, { instancePath = "", parentData, parentDataProperty,
   }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema408.properties, key0)) {
+      if (!func3.call(schema420.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "size", "sort", "aggs", "highlight", "_source", "track_total_hits", "paged", "cursor"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -27074,8 +27915,8 @@ function validate1024(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
-      if (!validate213(data.query, { instancePath: instancePath + "/query", parentData: data, parentDataProperty: "query", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate213.errors : append(vErrors, validate213.errors);
+      if (!validate214(data.query, { instancePath: instancePath + "/query", parentData: data, parentDataProperty: "query", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate214.errors : append(vErrors, validate214.errors);
         errors = vErrors.length;
       }
     }
@@ -27112,26 +27953,26 @@ function validate1024(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
-      if (!validate391(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate401(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate401.errors : append(vErrors, validate401.errors);
         errors = vErrors.length;
       }
     }
     if (data.aggs !== undefined && func3.call(data, "aggs")) {
-      if (!validate449(data.aggs, { instancePath: instancePath + "/aggs", parentData: data, parentDataProperty: "aggs", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate462(data.aggs, { instancePath: instancePath + "/aggs", parentData: data, parentDataProperty: "aggs", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate462.errors : append(vErrors, validate462.errors);
         errors = vErrors.length;
       }
     }
     if (data.highlight !== undefined && func3.call(data, "highlight")) {
-      if (!validate427(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate427.errors : append(vErrors, validate427.errors);
+      if (!validate440(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate440.errors : append(vErrors, validate440.errors);
         errors = vErrors.length;
       }
     }
     if (data._source !== undefined && func3.call(data, "_source")) {
-      if (!validate431(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate431.errors : append(vErrors, validate431.errors);
+      if (!validate444(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate444.errors : append(vErrors, validate444.errors);
         errors = vErrors.length;
       }
     }
@@ -27187,7 +28028,7 @@ function validate1024(data, { instancePath = "", parentData, parentDataProperty,
       valid1 = valid1 || _valid1;
       const _mark2 = errors;
       if (!valid1) {
-        const _chosen0 = func88(data6, instancePath + "/track_total_hits", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func91(data6, instancePath + "/track_total_hits", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs10;
         if (vErrors !== null) {
           if (_errs10) {
@@ -27270,36 +28111,36 @@ function validate1024(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1024.errors = vErrors;
+  validate1049.errors = vErrors;
   return errors === 0;
 }
-validate1024.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1023(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1049.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1048(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1023.evaluated;
+  const evaluated0 = validate1048.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1024(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1024.errors : append(vErrors, validate1024.errors);
+  if (!validate1049(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1049.errors : append(vErrors, validate1049.errors);
     errors = vErrors.length;
   }
-  validate1023.errors = vErrors;
+  validate1048.errors = vErrors;
   return errors === 0;
 }
-validate1023.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkSearchResult = validate1031;
-var schema781 = { type: "object", additionalProperties: false, required: ["value", "relation"], properties: { value: { type: "integer", minimum: 0 }, relation: { type: "string", enum: ["eq", "gte"] } } };
-var schema782 = { type: "object", additionalProperties: false, required: ["objectId", "relation", "planId", "revision", "etag", "score"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, relation: { $ref: "#/$defs/Relation" }, planId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, parentId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, score: { type: ["number", "null"] }, sort: { type: "array", items: { type: ["string", "number", "boolean", "null"] } }, source: { type: "object", additionalProperties: true }, highlight: { type: "object", additionalProperties: { type: "array", items: { type: "string" } } }, innerHits: { type: "object", additionalProperties: { $ref: "#/$defs/SearchInnerResult" } } } };
-var wrapper5 = { validate: validate869 };
-function validate870(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1048.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkSearchResult = validate1056;
+var schema799 = { type: "object", additionalProperties: false, required: ["value", "relation"], properties: { value: { type: "integer", minimum: 0 }, relation: { type: "string", enum: ["eq", "gte"] } } };
+var schema800 = { type: "object", additionalProperties: false, required: ["objectId", "relation", "planId", "revision", "etag", "score"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, relation: { $ref: "#/$defs/Relation" }, planId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, parentId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, score: { type: ["number", "null"] }, sort: { type: "array", items: { type: ["string", "number", "boolean", "null"] } }, source: { type: "object", additionalProperties: true }, highlight: { type: "object", additionalProperties: { type: "array", items: { type: "string" } } }, innerHits: { type: "object", additionalProperties: { $ref: "#/$defs/SearchInnerResult" } } } };
+var wrapper5 = { validate: validate894 };
+function validate895(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate870.evaluated;
+  const evaluated0 = validate895.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27403,7 +28244,7 @@ function validate870(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data2 === "eq" || data2 === "gte")) {
-            const err9 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema781.properties.relation.enum }, message: "must be equal to one of the allowed values" };
+            const err9 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema799.properties.relation.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err9];
             } else {
@@ -27499,14 +28340,14 @@ function validate870(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate870.errors = vErrors;
+  validate895.errors = vErrors;
   return errors === 0;
 }
-validate870.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate869(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate895.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate894(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate869.evaluated;
+  const evaluated0 = validate894.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27569,7 +28410,7 @@ function validate869(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema782.properties, key0)) {
+      if (!func3.call(schema800.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "relation", "planId", "_org", "parentId", "revision", "etag", "score", "sort", "source", "highlight", "innerHits"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -27631,7 +28472,7 @@ function validate869(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "plan" || data1 === "planCostShare" || data1 === "linkedPlanService" || data1 === "linkedService" || data1 === "planserviceCostShare" || data1 === "benefit" || data1 === "planCostShares" || data1 === "linkedPlanServices" || data1 === "planserviceCostShares" || data1 === "benefits")) {
-        const err12 = { instancePath: instancePath + "/relation", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema445.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/relation", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema457.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -27817,7 +28658,7 @@ function validate869(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.score !== undefined && func3.call(data, "score")) {
       let data7 = data.score;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        const err30 = { instancePath: instancePath + "/score", schemaPath: "#/properties/score/type", keyword: "type", params: { type: schema782.properties.score.type }, message: "must be number,null" };
+        const err30 = { instancePath: instancePath + "/score", schemaPath: "#/properties/score/type", keyword: "type", params: { type: schema800.properties.score.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err30];
         } else {
@@ -27833,7 +28674,7 @@ function validate869(data, { instancePath = "", parentData, parentDataProperty, 
         for (let i0 = 0;i0 < len0; i0++) {
           let data9 = data8[i0];
           if (typeof data9 !== "string" && !(typeof data9 == "number" && isFinite(data9)) && typeof data9 !== "boolean" && data9 !== null) {
-            const err31 = { instancePath: instancePath + "/sort/" + i0, schemaPath: "#/properties/sort/items/type", keyword: "type", params: { type: schema782.properties.sort.items.type }, message: "must be string,number,boolean,null" };
+            const err31 = { instancePath: instancePath + "/sort/" + i0, schemaPath: "#/properties/sort/items/type", keyword: "type", params: { type: schema800.properties.sort.items.type }, message: "must be string,number,boolean,null" };
             if (vErrors === null) {
               vErrors = [err31];
             } else {
@@ -27906,8 +28747,8 @@ function validate869(data, { instancePath = "", parentData, parentDataProperty, 
       let data14 = data.innerHits;
       if (data14 && typeof data14 == "object" && !Array.isArray(data14)) {
         for (const key2 of Object.keys(data14)) {
-          if (!validate870(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate870.errors : append(vErrors, validate870.errors);
+          if (!validate895(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate895.errors : append(vErrors, validate895.errors);
             errors = vErrors.length;
           }
         }
@@ -27930,17 +28771,17 @@ function validate869(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate869.errors = vErrors;
+  validate894.errors = vErrors;
   return errors === 0;
 }
-validate869.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema793 = { type: "object", additionalProperties: false, properties: { buckets: { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { $ref: "#/$defs/SearchBucket" } } }, otherDocCount: { type: "integer", minimum: 0 }, docCount: { type: "integer", minimum: 0 }, count: { type: "integer", minimum: 0 }, min: { type: ["number", "null"] }, max: { type: ["number", "null"] }, avg: { type: ["number", "null"] }, sum: { type: "number" }, percentiles: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { type: "object", additionalProperties: false, required: ["percent", "value"], properties: { percent: { type: "number", minimum: 0, maximum: 100 }, value: { type: ["number", "null"] } } } } }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
-var schema794 = { type: "object", additionalProperties: false, required: ["key", "docCount"], properties: { key: { type: ["string", "number", "boolean"] }, from: { type: "number" }, to: { type: "number" }, docCount: { type: "integer", minimum: 0 }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
-var wrapper6 = { validate: validate873 };
-function validate875(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate894.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema811 = { type: "object", additionalProperties: false, properties: { buckets: { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { $ref: "#/$defs/SearchBucket" } } }, otherDocCount: { type: "integer", minimum: 0 }, docCount: { type: "integer", minimum: 0 }, count: { type: "integer", minimum: 0 }, min: { type: ["number", "null"] }, max: { type: ["number", "null"] }, avg: { type: ["number", "null"] }, sum: { type: "number" }, percentiles: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { type: "object", additionalProperties: false, required: ["percent", "value"], properties: { percent: { type: "number", minimum: 0, maximum: 100 }, value: { type: ["number", "null"] } } } } }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
+var schema812 = { type: "object", additionalProperties: false, required: ["key", "docCount"], properties: { key: { type: ["string", "number", "boolean"] }, from: { type: "number" }, to: { type: "number" }, docCount: { type: "integer", minimum: 0 }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
+var wrapper6 = { validate: validate898 };
+function validate900(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate875.evaluated;
+  const evaluated0 = validate900.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27980,7 +28821,7 @@ function validate875(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.key !== undefined && func3.call(data, "key")) {
       let data0 = data.key;
       if (typeof data0 !== "string" && !(typeof data0 == "number" && isFinite(data0)) && typeof data0 !== "boolean") {
-        const err3 = { instancePath: instancePath + "/key", schemaPath: "#/properties/key/type", keyword: "type", params: { type: schema794.properties.key.type }, message: "must be string,number,boolean" };
+        const err3 = { instancePath: instancePath + "/key", schemaPath: "#/properties/key/type", keyword: "type", params: { type: schema812.properties.key.type }, message: "must be string,number,boolean" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -28051,14 +28892,14 @@ function validate875(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate875.errors = vErrors;
+  validate900.errors = vErrors;
   return errors === 0;
 }
-validate875.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate874(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate900.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate899(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate874.evaluated;
+  const evaluated0 = validate899.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28067,7 +28908,7 @@ function validate874(data, { instancePath = "", parentData, parentDataProperty, 
   }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema793.properties, key0)) {
+      if (!func3.call(schema811.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["buckets", "otherDocCount", "docCount", "count", "min", "max", "avg", "sum", "percentiles", "aggregations"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -28107,8 +28948,8 @@ function validate874(data, { instancePath = "", parentData, parentDataProperty, 
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate875(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate875.errors : append(vErrors, validate875.errors);
+            if (!validate900(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate900.errors : append(vErrors, validate900.errors);
               errors = vErrors.length;
             }
           }
@@ -28217,7 +29058,7 @@ function validate874(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.min !== undefined && func3.call(data, "min")) {
       let data5 = data.min;
       if (!(typeof data5 == "number" && isFinite(data5)) && data5 !== null) {
-        const err11 = { instancePath: instancePath + "/min", schemaPath: "#/properties/min/type", keyword: "type", params: { type: schema793.properties.min.type }, message: "must be number,null" };
+        const err11 = { instancePath: instancePath + "/min", schemaPath: "#/properties/min/type", keyword: "type", params: { type: schema811.properties.min.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -28229,7 +29070,7 @@ function validate874(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.max !== undefined && func3.call(data, "max")) {
       let data6 = data.max;
       if (!(typeof data6 == "number" && isFinite(data6)) && data6 !== null) {
-        const err12 = { instancePath: instancePath + "/max", schemaPath: "#/properties/max/type", keyword: "type", params: { type: schema793.properties.max.type }, message: "must be number,null" };
+        const err12 = { instancePath: instancePath + "/max", schemaPath: "#/properties/max/type", keyword: "type", params: { type: schema811.properties.max.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -28241,7 +29082,7 @@ function validate874(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.avg !== undefined && func3.call(data, "avg")) {
       let data7 = data.avg;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        const err13 = { instancePath: instancePath + "/avg", schemaPath: "#/properties/avg/type", keyword: "type", params: { type: schema793.properties.avg.type }, message: "must be number,null" };
+        const err13 = { instancePath: instancePath + "/avg", schemaPath: "#/properties/avg/type", keyword: "type", params: { type: schema811.properties.avg.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -28357,7 +29198,7 @@ function validate874(data, { instancePath = "", parentData, parentDataProperty, 
               if (data10.value !== undefined && func3.call(data10, "value")) {
                 let data12 = data10.value;
                 if (!(typeof data12 == "number" && isFinite(data12)) && data12 !== null) {
-                  const err22 = { instancePath: instancePath + "/percentiles/" + i1 + "/value", schemaPath: "#/properties/percentiles/else/items/properties/value/type", keyword: "type", params: { type: schema793.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" };
+                  const err22 = { instancePath: instancePath + "/percentiles/" + i1 + "/value", schemaPath: "#/properties/percentiles/else/items/properties/value/type", keyword: "type", params: { type: schema811.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" };
                   if (vErrors === null) {
                     vErrors = [err22];
                   } else {
@@ -28424,14 +29265,14 @@ function validate874(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate874.errors = vErrors;
+  validate899.errors = vErrors;
   return errors === 0;
 }
-validate874.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate873(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate899.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate898(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate873.evaluated;
+  const evaluated0 = validate898.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28440,8 +29281,8 @@ function validate873(data, { instancePath = "", parentData, parentDataProperty, 
   }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!validate874(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate874.errors : append(vErrors, validate874.errors);
+      if (!validate899(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate899.errors : append(vErrors, validate899.errors);
         errors = vErrors.length;
       }
     }
@@ -28454,14 +29295,14 @@ function validate873(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate873.errors = vErrors;
+  validate898.errors = vErrors;
   return errors === 0;
 }
-validate873.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1032(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate898.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1057(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1032.evaluated;
+  const evaluated0 = validate1057.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28633,7 +29474,7 @@ function validate1032(data, { instancePath = "", parentData, parentDataProperty,
             errors++;
           }
           if (!(data6 === "eq" || data6 === "gte")) {
-            const err15 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema781.properties.relation.enum }, message: "must be equal to one of the allowed values" };
+            const err15 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema799.properties.relation.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err15];
             } else {
@@ -28682,8 +29523,8 @@ function validate1032(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data7)) {
           const len1 = data7.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate869(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate869.errors : append(vErrors, validate869.errors);
+            if (!validate894(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate894.errors : append(vErrors, validate894.errors);
               errors = vErrors.length;
             }
           }
@@ -28721,8 +29562,8 @@ function validate1032(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.aggregations !== undefined && func3.call(data, "aggregations")) {
-      if (!validate873(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate873.errors : append(vErrors, validate873.errors);
+      if (!validate898(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate898.errors : append(vErrors, validate898.errors);
         errors = vErrors.length;
       }
     }
@@ -28746,34 +29587,34 @@ function validate1032(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1032.errors = vErrors;
+  validate1057.errors = vErrors;
   return errors === 0;
 }
-validate1032.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1031(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1057.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1056(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1031.evaluated;
+  const evaluated0 = validate1056.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1032(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1032.errors : append(vErrors, validate1032.errors);
+  if (!validate1057(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1057.errors : append(vErrors, validate1057.errors);
     errors = vErrors.length;
   }
-  validate1031.errors = vErrors;
+  validate1056.errors = vErrors;
   return errors === 0;
 }
-validate1031.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkSuggestQueryInclude = validate941;
-var schema859 = { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["meant"] } } };
-function validate941(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1056.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkSuggestQueryInclude = validate966;
+var schema877 = { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["meant"] } } };
+function validate966(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate941.evaluated;
+  const evaluated0 = validate966.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28819,7 +29660,7 @@ function validate941(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "meant")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema859.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema877.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -28863,16 +29704,16 @@ function validate941(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate941.errors = vErrors;
+  validate966.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate941.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkSuggestQueryLimit = validate942;
-function validate942(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate966.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkSuggestQueryLimit = validate967;
+function validate967(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate942.evaluated;
+  const evaluated0 = validate967.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28908,15 +29749,15 @@ function validate942(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
   }
-  validate942.errors = vErrors;
+  validate967.errors = vErrors;
   return errors === 0;
 }
-validate942.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkSuggestions = validate1036;
-function validate1036(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate967.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkSuggestions = validate1061;
+function validate1061(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1036.evaluated;
+  const evaluated0 = validate1061.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -29298,15 +30139,15 @@ function validate1036(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1036.errors = vErrors;
+  validate1061.errors = vErrors;
   return errors === 0;
 }
-validate1036.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkWords = validate1037;
-function validate1037(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1061.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkWords = validate1062;
+function validate1062(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1037.evaluated;
+  const evaluated0 = validate1062.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -29350,15 +30191,15 @@ function validate1037(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1037.errors = vErrors;
+  validate1062.errors = vErrors;
   return errors === 0;
 }
-validate1037.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkWorkQueue = validate1038;
-function validate1038(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1062.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkWorkQueue = validate1063;
+function validate1063(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1038.evaluated;
+  const evaluated0 = validate1063.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -29375,7 +30216,7 @@ function validate1038(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "search" || data === "history")) {
-    const err1 = { instancePath, schemaPath: "components#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema357.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "components#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema369.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -29383,10 +30224,10 @@ function validate1038(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1038.errors = vErrors;
+  validate1063.errors = vErrors;
   return errors === 0;
 }
-validate1038.evaluated = { dynamicProps: false, dynamicItems: false };
+validate1063.evaluated = { dynamicProps: false, dynamicItems: false };
 var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must have at most 500 characters, with % and those outside of ASCII percent-encoded as UTF-8", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be an address that begins with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must be small letters, digits and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON pointer, empty or beginning with / (RFC 6901)", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 hexadecimal digits in lower case", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
 var checkAge2 = listFaults(checkAge, patternWords);
 var checkAmount2 = listFaults(checkAmount, patternWords);
