@@ -1,7 +1,7 @@
 import { readLine } from '../../src/handlers/imports/read-line.ts';
 import type { Line } from '../../src/json/lines.ts';
 import { describeChanges } from '../../src/plan/describe.ts';
-import type { Plan } from '../../src/plan/make.ts';
+import type { Plan } from '../../src/plan/types.ts';
 import type { Decision } from '../../src/plan-files/decide.ts';
 import { readNewest } from '../../src/plan-files/revisions.ts';
 import type { ExportedPlans } from './exported-plans.ts';

@@ -1,4 +1,4 @@
-import type { Plan } from '../../src/plan/make.ts';
+import type { Plan } from '../../src/plan/types.ts';
 import { parsePlan } from './read-plans.ts';
 import type { Answer } from './sender.ts';
 

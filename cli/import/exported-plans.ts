@@ -1,5 +1,6 @@
 import { canonical } from '../../src/json/canonical.ts';
-import type { Plan } from '../../src/plan/make.ts';
+import { splitVariant } from '../../src/plan/id.ts';
+import type { Plan } from '../../src/plan/types.ts';
 import type { PremiumKeys } from '../../src/plan-files/cms/premiums.ts';
 import type { StoredKeys } from '../../src/plan-files/cms/stored-premiums.ts';
 import type { StoredPlans } from '../../src/plan-files/decide.ts';
@@ -98,7 +99,7 @@ function toSeries({ _org, planYear, state, issuer, attributes }: Plan): string |
 function toPremiumKeys({ planYear, state = '', attributes = {} }: Plan): PremiumKeys | undefined {
   const { hiosPlanId, serviceAreaId } = attributes;
   if (hiosPlanId === undefined || serviceAreaId === undefined) return undefined;
-  const standardId = hiosPlanId.replace(/-\d\d$/, '');
+  const { standardId } = splitVariant(hiosPlanId);
   return {
     year: String(planYear),
     state,

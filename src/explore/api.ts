@@ -4,9 +4,7 @@ import type { components, paths } from '../routes/generated/types.ts';
 import { forgetToken, readToken } from './session.ts';
 
 type Schemas = components['schemas'];
-export type Plan = Schemas['Plan'];
 export type PlanSummary = Schemas['PlanSummary'];
-export type Benefit = Schemas['Benefit'];
 export type ValueChange = Schemas['ValueChange'];
 
 /** The folder of the page, because a proxy may serve the API below a path. */

@@ -1,6 +1,7 @@
 import { type Price, toMoney, toPrice } from '../plan/cost-sharing.ts';
 import { escapeStep } from '../plan/tree.ts';
-import type { Plan, ValueChange } from './api.ts';
+import type { Plan } from '../plan/types.ts';
+import type { ValueChange } from './api.ts';
 
 /** A change as people would say it: `Primary care visit: $30 → $33`. */
 export interface Line {

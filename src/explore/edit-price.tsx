@@ -1,7 +1,8 @@
 import { useState } from 'preact/hooks';
 import { listServices, type Service } from '../plan/benefits.ts';
 import { type Price, parsePrice, toPrice } from '../plan/cost-sharing.ts';
-import { client, type Plan, take, toReason } from './api.ts';
+import type { Plan } from '../plan/types.ts';
+import { client, take, toReason } from './api.ts';
 
 /** Returns what people type for a price: without the deductible, which has a box of its own. */
 const toText = (price: Price): string => toPrice({ ...price, deductibleApplies: 'no' });

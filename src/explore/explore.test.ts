@@ -2,7 +2,7 @@ import { expect, test } from 'bun:test';
 import { gzipSync } from 'node:zlib';
 import { findServices } from '../plan/benefits.ts';
 import { parsePrice, toPrice } from '../plan/cost-sharing.ts';
-import type { Plan } from './api.ts';
+import type { Plan } from '../plan/types.ts';
 import { build } from './build.ts';
 import { describeRevisions } from './changes.ts';
 

@@ -1,6 +1,6 @@
 import { canonical } from '../json/canonical.ts';
 import { ExplainedError } from '../lib/explained-error.ts';
-import type { Plan } from '../plan/make.ts';
+import type { Plan } from '../plan/types.ts';
 import type { StoredPlans } from '../plan-files/decide.ts';
 import { type ReadApi, readRevision, toRevisionsPath } from '../plan-files/revisions.ts';
 import type { components } from '../routes/generated/types.ts';

@@ -5,13 +5,13 @@
 import { toReason } from '../lib/error-reason.ts';
 import { ExplainedError } from '../lib/explained-error.ts';
 import { findChanges, onlyOrder } from '../plan/describe.ts';
+import type { Plan } from '../plan/types.ts';
 import { type Decision, decide, type Note } from '../plan-files/decide.ts';
 import { openPlanFiles } from '../plan-files/open-plan-files.ts';
 import { describe } from '../plan-files/sheets/unreadable.ts';
 import type { StatedPlan } from '../plan-files/stated-plan.ts';
 import { type PlanAtRevision, PlanTable } from '../plan-files/table/plan-table.ts';
 import type { components } from '../routes/generated/types.ts';
-import type { Plan } from './api.ts';
 import { describeRevisions, type Line } from './changes.ts';
 import { FilesApi, SignedOutError, SinglePlans, toRevision } from './files-api.ts';
 import { type Saved, Saving, Writes } from './files-writes.ts';

@@ -1,4 +1,4 @@
-import type { Plan } from '../plan/make.ts';
+import type { Plan } from '../plan/types.ts';
 import type { components } from '../routes/generated/types.ts';
 import { type FilesApi, toRevision } from './files-api.ts';
 

@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
-import { client, type Plan, take, toReason, useLoaded } from './api.ts';
+import type { Plan } from '../plan/types.ts';
+import { client, take, toReason, useLoaded } from './api.ts';
 import { describeRevisions } from './changes.ts';
 import { Changed, Loaded, toTime } from './parts.tsx';
 import { mayHave } from './session.ts';

@@ -1,5 +1,6 @@
 import { toWords } from '../plan/benefits.ts';
-import { baseUrl, type Plan, useLoaded } from './api.ts';
+import type { Plan } from '../plan/types.ts';
+import { baseUrl, useLoaded } from './api.ts';
 
 /** The age for which the page shows prices until somebody enters one. */
 const defaultAge = 40;

@@ -1,5 +1,6 @@
 import { toDollars, toMoney } from '../plan/cost-sharing.ts';
-import { listPlans, type Plan, useLoaded } from './api.ts';
+import type { Plan } from '../plan/types.ts';
+import { listPlans, useLoaded } from './api.ts';
 import { toEarlier } from './compare.tsx';
 import { readStored } from './edit-price.tsx';
 import { History } from './history.tsx';

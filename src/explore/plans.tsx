@@ -1,6 +1,7 @@
 import { findServices, listServices, type Service } from '../plan/benefits.ts';
 import { toDollars, toMoney, toPrice } from '../plan/cost-sharing.ts';
-import { listPlans, type Plan, type PlanSummary, useLoaded } from './api.ts';
+import type { Plan } from '../plan/types.ts';
+import { listPlans, type PlanSummary, useLoaded } from './api.ts';
 import { findCheapest, readAges } from './household.ts';
 import { navigate, toHref } from './location.ts';
 import { Link, Metal } from './parts.tsx';

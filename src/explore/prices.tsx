@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks';
 import { findOutside, isImportant, listServices, type Service } from '../plan/benefits.ts';
 import { toMoney, toPrice } from '../plan/cost-sharing.ts';
+import type { Plan } from '../plan/types.ts';
 import { writeLimit } from '../plan-files/sheets/cells.ts';
-import type { Plan } from './api.ts';
 import { EditPrice } from './edit-price.tsx';
 import { mayHave } from './session.ts';
 

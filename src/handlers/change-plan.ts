@@ -1,9 +1,9 @@
 import { isObject, type Json as JsonValue, member } from '../json/value.ts';
 import { Failure } from '../lib/failure.ts';
 import { ownerOf } from '../limits/shared-limit.ts';
+import type { Plan } from '../plan/types.ts';
 import { Json, problem } from '../routes/answer.ts';
 import type { Handlers } from '../routes/generated/handlers.ts';
-import type { components } from '../routes/generated/types.ts';
 import { checkPlan } from '../routes/generated/validators.js';
 import { commit } from '../store/commit.ts';
 import { readPlan, type StoredPlan } from '../store/reads.ts';
@@ -14,8 +14,6 @@ import { foreignOrg, notFound, objectOwned, orgChanged, preconditionFailed } fro
 import { entityTag } from './revision-names.ts';
 import { findRevision } from './revisions.ts';
 import { type ChangeRequest, toChange } from './writes.ts';
-
-type Plan = components['schemas']['Plan'];
 
 type Operation = 'patchPlan' | 'undoRevision';
 

@@ -2,10 +2,8 @@ import { tree } from '../es/generated/tree.ts';
 import { canonical } from '../json/canonical.ts';
 import { states } from '../plan/states.ts';
 import { forEachNode, forEachPossibleNode } from '../plan/tree.ts';
-import type { Requests } from '../routes/generated/handlers.ts';
+import type { Plan } from '../plan/types.ts';
 import type { Fault } from '../routes/generated/validators.js';
-
-type Plan = Requests['createPlan']['body'];
 
 /** A plan that the schema accepts, prepared for the commit. */
 export interface PlanDocument {

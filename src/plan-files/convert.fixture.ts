@@ -1,5 +1,5 @@
 import { expect } from 'bun:test';
-import type { Plan } from '../plan/make.ts';
+import type { Plan } from '../plan/types.ts';
 import { checkPlan } from '../routes/generated/validators.js';
 import { openPlanFiles } from './open-plan-files.ts';
 import { describe } from './sheets/unreadable.ts';

@@ -1,7 +1,7 @@
 import { canonical } from '../json/canonical.ts';
 import { describePlace, describeValue, findChanges } from '../plan/describe.ts';
-import type { Plan } from '../plan/make.ts';
 import { mergePlans } from '../plan/merge.ts';
+import type { Plan } from '../plan/types.ts';
 import { type NewestPlan, type ReadApi, readNewest } from './revisions.ts';
 import type { UnreadableCell } from './sheets/row.ts';
 import type { StatedPlan } from './stated-plan.ts';

@@ -1,4 +1,5 @@
 import { ExplainedError } from '../lib/explained-error.ts';
+import { toObjectId } from '../plan/id.ts';
 import { chooseCmsFiles } from './cms/choose-files.ts';
 import { readCmsFiles } from './cms/files.ts';
 import { readStoredPremiums, type StoredKeys } from './cms/stored-premiums.ts';
@@ -72,5 +73,6 @@ async function* readSimpleTables(
       yield statePlan(rows, org, found?.cells, found?.premiums);
     }
   }
-  for (const found of premiums.values()) yield statePremiums(`${org}:${found.id}:${found.planYear}`, found);
+  for (const found of premiums.values())
+    yield statePremiums(toObjectId(org, found.id, found.planYear), found);
 }

@@ -1,5 +1,5 @@
 import { ExplainedError } from '../lib/explained-error.ts';
-import type { Plan } from '../plan/make.ts';
+import type { Plan } from '../plan/types.ts';
 import type { components } from '../routes/generated/types.ts';
 
 type Schemas = components['schemas'];

@@ -1,5 +1,6 @@
-import type { Plan } from '../plan/make.ts';
+import { toObjectId } from '../plan/id.ts';
 import { findHighestCopay, mergePlans } from '../plan/merge.ts';
+import type { Plan } from '../plan/types.ts';
 import { Row, type TableRow, type UnreadableCell } from './sheets/row.ts';
 import { allColumns } from './table/columns.ts';
 import { readRevision, toFormerRows } from './table/plan-rows.ts';
@@ -51,7 +52,7 @@ export function statePlan(
     id,
     planYear,
     revision,
-    objectId: `${org}:${id}:${planYear}`,
+    objectId: toObjectId(org, id, planYear),
     convert(stored, removesMissing = false) {
       const cells = [...found, ...damaged.filter(({ column }) => column === 'revision')];
       const report = (cell: UnreadableCell) => cells.push({ ...cell, plan: id });
@@ -93,7 +94,7 @@ export function stateWholePlan(found: {
     id,
     planYear,
     revision: undefined,
-    objectId: `${org}:${id}:${planYear}`,
+    objectId: toObjectId(org, id, planYear),
     convert(stored, removesMissing) {
       if (plan === undefined || stored === undefined) return { plan, cells, missing: [] };
       const stated = statePlan(toFormerRows(plan, allColumns), org, cells, plan.premiums);

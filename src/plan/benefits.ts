@@ -1,7 +1,4 @@
-import type { components } from '../routes/generated/types.ts';
-
-type Benefit = components['schemas']['Benefit'];
-type Plan = components['schemas']['Plan'];
+import type { Benefit, Plan } from './types.ts';
 
 /** A service with its price, of either kind that plans have. */
 export type Service = Omit<Benefit, '_org' | 'objectId' | 'objectType'> & { readonly id: string };

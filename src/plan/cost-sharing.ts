@@ -1,6 +1,4 @@
-import type { components } from '../routes/generated/types.ts';
-
-type Benefit = components['schemas']['Benefit'];
+import type { Benefit } from './types.ts';
 
 /** What a member pays for a service. */
 export type Price = Pick<Benefit, 'copay' | 'coinsurance' | 'per' | 'deductibleApplies' | 'text'> & {

@@ -1,7 +1,7 @@
 import { type Price, writePrice } from '../plan-files/sheets/price.ts';
 import { findDifference, type ValueChange } from './difference.ts';
-import type { Plan } from './make.ts';
 import { findHighestCopay } from './merge.ts';
+import type { Plan } from './types.ts';
 
 const maxShownLength = 100;
 export const onlyOrder = 'only ids, or the order of lists';

@@ -3,9 +3,9 @@ import { makeRandom, type Random } from '../../workshop/chaos/random.ts';
 import { expectLinearTime } from '../patterns/linear-time.fixture.ts';
 import type { components } from '../routes/generated/types.ts';
 import { findDifference, maxChanges } from './difference.ts';
+import type { Plan } from './types.ts';
 
 type Schemas = components['schemas'];
-type Plan = Schemas['Plan'];
 
 const _org = 'example.com';
 

@@ -1,8 +1,6 @@
 import { isObject, type Json, type JsonObject, member } from '../json/value.ts';
-import type { components } from '../routes/generated/types.ts';
 import { escapeStep } from './tree.ts';
-
-type Plan = components['schemas']['Plan'];
+import type { Plan } from './types.ts';
 
 /** One value that differs. `from` or `to` is absent if that side does not have it. */
 export interface ValueChange {

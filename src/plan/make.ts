@@ -1,9 +1,9 @@
 import type { components } from '../routes/generated/types.ts';
+import { toObjectId } from './id.ts';
 import { assignCodes } from './service-codes.ts';
+import type { Plan } from './types.ts';
 
 type Schemas = components['schemas'];
-export type Plan = Schemas['Plan'];
-export type Premium = Schemas['Premium'];
 export type Amounts = Omit<Schemas['PlanTier'], 'tier'>;
 /** A benefit without its ids. Without a code, it gets that of its name. */
 export type BenefitDraft = Omit<Schemas['Benefit'], '_org' | 'objectId' | 'objectType'>;
@@ -37,7 +37,7 @@ export const careCosts = ['birthCost', 'diabetesCost', 'fractureCost'] as const;
  */
 export function makePlan(org: string, draft: PlanDraft): Plan {
   const { id, planYear, validFrom, validTo, texts, documents, attributes } = draft;
-  const objectId = `${org}:${id}:${planYear}`;
+  const objectId = toObjectId(org, id, planYear);
   const coded = [...assignCodes(draft.benefits)].toSorted(([a], [b]) => (a < b ? -1 : 1));
   const benefits = coded.map(([code, benefit]): Schemas['Benefit'] => {
     return { _org: org, objectId: `${objectId}:${code}`, objectType: 'benefit', ...benefit, code };

@@ -1,9 +1,7 @@
 import { equal, isObject, type Json, type JsonObject, member, setMember } from '../json/value.ts';
-import type { components } from '../routes/generated/types.ts';
 import { readKey } from './difference.ts';
 import { escapeStep } from './tree.ts';
-
-type Plan = components['schemas']['Plan'];
+import type { Plan } from './types.ts';
 
 /** A value that both sides have changed. A member is absent if that side does not have the value. */
 export interface Conflict {

@@ -1,3 +1,4 @@
+import type { Plan } from '../plan/types.ts';
 import { Json, problem } from './answer.ts';
 import type { Handlers } from './generated/handlers.ts';
 import type { problems } from './generated/problems.ts';
@@ -5,7 +6,6 @@ import type { components } from './generated/types.ts';
 
 /** Type tests: each `@ts-expect-error` fails the type check if the line below it compiles. */
 
-type Plan = components['schemas']['Plan'];
 type Get = Handlers<undefined>['getPlan'];
 
 declare const plan: Plan;

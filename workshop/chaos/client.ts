@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Answer, Api } from '../../local/api.ts';
 import { canonical } from '../../src/json/canonical.ts';
+import type { Plan } from '../../src/plan/types.ts';
 import { shorten } from '../journal/history.ts';
 import { readStored } from '../journal/plans.ts';
 import { sendWrite, type Write } from '../journal/write.ts';
 import { bytesPerS, type Organisation } from './organisations.ts';
-import { listFixedServices, type Plan } from './plans.ts';
+import { listFixedServices } from './plans.ts';
 import { makeRandom, type Random } from './random.ts';
 import { isFoundWhole } from './searchable.ts';
 import { type ClientData, type Known, nextSteps, type Step } from './workload.ts';

@@ -1,4 +1,5 @@
-import { listServices, makeService, type Plan } from './plans.ts';
+import type { Plan } from '../../src/plan/types.ts';
+import { listServices, makeService } from './plans.ts';
 
 /** A body for `patchPlan`. */
 export interface Patch {

@@ -1,7 +1,7 @@
+import type { Plan } from '../../src/plan/types.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import type { PlanSize } from './organisations.ts';
 
-export type Plan = components['schemas']['Plan'];
 type Service = components['schemas']['PlanService'];
 
 /** Eight letters of four bytes each and a blank. */

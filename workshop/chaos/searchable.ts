@@ -1,6 +1,6 @@
 import { type Api, call, read } from '../../local/api.ts';
+import type { Plan } from '../../src/plan/types.ts';
 import { toPath } from '../journal/write.ts';
-import type { Plan } from './plans.ts';
 
 const everyMs = 100;
 

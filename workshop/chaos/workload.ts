@@ -1,6 +1,7 @@
+import type { Plan } from '../../src/plan/types.ts';
 import type { Operation } from '../journal/write.ts';
 import { makePatches, type Patch } from './patches.ts';
-import { listServices, makePlan, type Plan } from './plans.ts';
+import { listServices, makePlan } from './plans.ts';
 import type { Random } from './random.ts';
 
 /** The last known version of a plan. */

@@ -1,6 +1,6 @@
 import { type JsonMessages, parseJson } from '../../json/parse.ts';
+import type { Plan } from '../../plan/types.ts';
 import { problem } from '../../routes/answer.ts';
-import type { Requests } from '../../routes/generated/handlers.ts';
 import type { components } from '../../routes/generated/types.ts';
 import {
   checkObjectId,
@@ -11,7 +11,6 @@ import {
 import { isLongerThan, type PlanDocument, toDocument, treeFaults } from '../plan-document.ts';
 import { bodyTooLarge, invalidTree } from '../problems.ts';
 
-type Plan = Requests['createPlan']['body'];
 type Failed = Extract<components['schemas']['ImportLine'], { problem: unknown }>;
 
 /** Why a line is not written. */

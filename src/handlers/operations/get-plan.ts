@@ -1,3 +1,4 @@
+import type { Plan } from '../../plan/types.ts';
 import { Json, problem } from '../../routes/answer.ts';
 import type { Handlers, Requests } from '../../routes/generated/handlers.ts';
 import { type CachedRead, readThroughCache } from '../../store/cache/read-through-cache.ts';
@@ -7,8 +8,6 @@ import { acquireSlot } from '../limits.ts';
 import { notFound, preconditionFailed } from '../problems.ts';
 import { decodeChangeToken, entityTag, evaluate } from '../revision-names.ts';
 import { findEarlier, findRevision } from '../revisions.ts';
-
-type Plan = Requests['createPlan']['body'];
 
 /** Request directives that require current data (RFC 9111 §5.2.1). */
 const revalidating = /(?:^|,)[ \t]*(?:no-cache|max-age=0+)[ \t]*(?:,|$)/i;

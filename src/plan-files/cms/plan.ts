@@ -1,3 +1,4 @@
+import { splitVariant } from '../../plan/id.ts';
 import { type Amounts, type BenefitDraft, type PlanDraft, present } from '../../plan/make.ts';
 import { readAddress, readAmount, readCovered, readDay, readLimit, saysNothing } from '../sheets/cells.ts';
 import { type Price, readPrice } from '../sheets/price.ts';
@@ -53,8 +54,7 @@ export function readPlan(row: Row): Omit<PlanDraft, 'benefits'> | undefined {
     }),
     attributes: present({
       source: 'cms-puf',
-      // 01 is the standard variant of a plan on the exchange, 00 off it; the others are for people with low incomes.
-      variant: /-(\d\d)$/.exec(id)?.[1],
+      variant: splitVariant(id).variant,
       hiosPlanId: readText('PlanId'),
       variation: readText('CSRVariationType'),
       designType: readText('DesignType'),
@@ -88,7 +88,7 @@ export const toPremiumKeys = (row: Row): PremiumKeys => ({
   year: row.text('BusinessYear'),
   state: row.text('StateCode'),
   issuer: row.text('IssuerId'),
-  standardId: row.text('StandardComponentId') || row.text('PlanId').replace(/-\d\d$/, ''),
+  standardId: row.text('StandardComponentId') || splitVariant(row.text('PlanId')).standardId,
   serviceArea: row.text('ServiceAreaId'),
 });
 

@@ -1,5 +1,6 @@
 import { equal } from '../../json/value.ts';
-import { type Premium, present } from '../../plan/make.ts';
+import { present } from '../../plan/make.ts';
+import type { Premium } from '../../plan/types.ts';
 import { readAmount, readCounty, readDay } from '../sheets/cells.ts';
 import type { Row, UnreadableCell } from '../sheets/row.ts';
 import { type CmsFile, readCmsRows } from './rows.ts';

@@ -1,4 +1,5 @@
-import { type Plan, present } from '../../plan/make.ts';
+import { present } from '../../plan/make.ts';
+import type { Plan } from '../../plan/types.ts';
 import { writeLimit, writeNumber } from '../sheets/cells.ts';
 import { type Price, writePrice } from '../sheets/price.ts';
 import type { TableRow } from '../sheets/row.ts';

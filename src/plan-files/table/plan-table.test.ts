@@ -2,7 +2,7 @@ import { expect, test } from 'bun:test';
 import fc from 'fast-check';
 import { planNumber } from '../../../test/support/plans.ts';
 import { canonical } from '../../json/canonical.ts';
-import type { Plan } from '../../plan/make.ts';
+import type { Plan } from '../../plan/types.ts';
 import { checkPlan } from '../../routes/generated/validators.js';
 import { openPlanFiles } from '../open-plan-files.ts';
 import { openCsv, openWorkbook } from '../sheets/table.ts';

@@ -1,6 +1,6 @@
 import writeExcelFile from 'write-excel-file/universal';
 import { ExplainedError } from '../../lib/explained-error.ts';
-import type { Plan } from '../../plan/make.ts';
+import type { Plan } from '../../plan/types.ts';
 import { toCsv } from '../sheets/csv.ts';
 import { knownColumns, requiredColumns, sortLike } from './columns.ts';
 import { type Cells, toFormerRows, toRows, toText } from './plan-rows.ts';

@@ -1,15 +1,8 @@
 import { equal, type JsonObject } from '../../json/value.ts';
-import {
-  type Amounts,
-  type BenefitDraft,
-  careCosts,
-  collect,
-  makePlan,
-  type Plan,
-  present,
-} from '../../plan/make.ts';
+import { type Amounts, type BenefitDraft, careCosts, collect, makePlan, present } from '../../plan/make.ts';
 import { assignCodes } from '../../plan/service-codes.ts';
 import { toState } from '../../plan/states.ts';
+import type { Plan } from '../../plan/types.ts';
 import { readAddress, readAmount, readCovered, readDay, readLimit, saysNothing } from '../sheets/cells.ts';
 import { notCovered, type Price, readPrice } from '../sheets/price.ts';
 import { Row, type TableRow, textOf, type UnreadableCell } from '../sheets/row.ts';
