@@ -3,8 +3,8 @@ import { connect, type Socket } from 'node:net';
 import plan from '../../test/fixtures/plan.json' with { type: 'json' };
 import { until } from '../../test/support/until.ts';
 import type { Authenticate } from '../auth/principal.ts';
+import { createRequestLimits } from './body-limits.ts';
 import type { Handlers } from './generated/handlers.ts';
-import { createRequestLimits } from './request-limits.ts';
 import { createServer } from './server.ts';
 import { servingOptions } from './serving.fixture.ts';
 

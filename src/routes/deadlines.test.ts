@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { Deadlines } from './request-limits.ts';
+import { Deadlines } from './deadlines.ts';
 
 test('deadlines expire once and in order, unless they are ended', async () => {
   const deadlines = new Deadlines(50);

@@ -1,6 +1,6 @@
 import { MIMEType } from 'node:util';
 import { HttpProblemError } from './answer.ts';
-import { readHeader } from './request-limits.ts';
+import { readHeader } from './read-header.ts';
 
 /** The media types of a request's body. */
 export interface Consumes {

@@ -1,7 +1,7 @@
 import { HttpProblemError } from './answer.ts';
 import type { Call } from './call.ts';
 import type { Check, Fault } from './generated/validators.js';
-import { readHeader } from './request-limits.ts';
+import { readHeader } from './read-header.ts';
 
 /** A parameter, as its route declares it. */
 export interface Parameter {

@@ -1,9 +1,10 @@
 import { type JsonMessages, parseJson } from '../json/parse.ts';
 import { ownerOf, type Reservation } from '../limits/shared-limit.ts';
 import { HttpProblemError } from './answer.ts';
+import type { RequestLimits } from './body-limits.ts';
 import type { Call } from './call.ts';
+import type { Deadlines } from './deadlines.ts';
 import type { Check, Fault } from './generated/validators.js';
-import type { Deadlines, RequestLimits } from './request-limits.ts';
 
 /** The body of a request, as its route declares it. */
 export interface RequestBody {

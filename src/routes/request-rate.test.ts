@@ -1,6 +1,6 @@
 import { expect, spyOn, test } from 'bun:test';
 import type { Principal } from '../auth/principal.ts';
-import { RequestRate } from './request-limits.ts';
+import { RequestRate } from './request-rate.ts';
 
 const caller = (org: string | undefined, subject = 's') => ({ issuer: 'i', subject, org }) as Principal;
 

@@ -5,7 +5,7 @@ import { Failure } from '../lib/failure.ts';
 import { Json, problem } from './answer.ts';
 import type { Handlers, Requests } from './generated/handlers.ts';
 import type { components } from './generated/types.ts';
-import { RequestRate } from './request-limits.ts';
+import { RequestRate } from './request-rate.ts';
 import { createServer } from './server.ts';
 import { limits, servingOptions } from './serving.fixture.ts';
 

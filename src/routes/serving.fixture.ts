@@ -1,8 +1,8 @@
 import type { Authenticate, Principal } from '../auth/principal.ts';
 import { Failure } from '../lib/failure.ts';
+import { createRequestLimits } from './body-limits.ts';
 import type { Meter } from './call.ts';
 import type { ProtocolOptions } from './protocol.ts';
-import { createRequestLimits } from './request-limits.ts';
 
 /** Logged lines by level. */
 export interface Lines {

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { Elysia } from 'elysia';
 import { type AnyAnswer, type HeaderValues, Json } from '../answer.ts';
 import { type ProtocolOptions, protocol } from '../protocol.ts';
-import { readHeader } from '../request-limits.ts';
+import { readHeader } from '../read-header.ts';
 import type { Answers, DeclaredAnswer } from '../response-validation.ts';
 
 /** A document with its headers. */
