@@ -1,0 +1,65 @@
+/** Who pays a premium, and which family tier a household is in. */
+
+export interface Person {
+  readonly age: number;
+  readonly usesTobacco?: boolean | undefined;
+  /** Matters only for family tiers. */
+  readonly relationship?: 'self' | 'spouse' | 'dependent' | undefined;
+}
+
+/** The people who enroll in a plan together, as insurers rate them. Build it once to price many plans. */
+export interface Household {
+  readonly size: number;
+  /** The people whose rates add up to a premium by age. */
+  readonly payers: readonly Person[];
+  /** Undefined if no tier describes these people, such as three adults. */
+  readonly tier: FamilyTier | undefined;
+  readonly oldestAge: number;
+}
+
+export const familyTiers = [
+  'adult',
+  'adultAndOneChild',
+  'adultAndTwoChildren',
+  'adultAndThreeOrMoreChildren',
+  'couple',
+  'coupleAndOneChild',
+  'coupleAndTwoChildren',
+  'coupleAndThreeOrMoreChildren',
+] as const;
+export type FamilyTier = (typeof familyTiers)[number];
+
+/** Younger people are rated as children (45 CFR 147.102(c)) and can buy child-only plans (45 CFR 147.150(c)). */
+export const adultAge = 21;
+/** Children can stay on a parent's plan until they turn 26 (45 CFR 147.120). */
+const independentAge = 26;
+const maxPayingChildren = 3;
+
+export function toHousehold(people: readonly Person[]): Household {
+  const oldestFirst = people.toSorted((a, b) => b.age - a.age);
+  const adultCount = oldestFirst.filter(({ age }) => age >= adultAge).length;
+  return {
+    size: people.length,
+    payers: oldestFirst.slice(0, adultCount + maxPayingChildren),
+    tier: findTier(oldestFirst),
+    oldestAge: oldestFirst[0]?.age ?? 0,
+  };
+}
+
+export const hasOnlyChildren = ({ oldestAge }: Household): boolean => oldestAge < adultAge;
+
+/** Where relationships are not stated, the two oldest adults are a couple and everyone else under 26 is a dependent. */
+function findTier(oldestFirst: readonly Person[]): FamilyTier | undefined {
+  if (oldestFirst.length === 1) return 'adult';
+  let adults = oldestFirst.filter(
+    ({ relationship }) => relationship === 'self' || relationship === 'spouse',
+  ).length;
+  for (const { age, relationship } of oldestFirst) {
+    if (relationship !== undefined) continue;
+    if (age >= adultAge && adults < 2) adults++;
+    else if (age >= independentAge) return undefined;
+  }
+  if (adults === 0 || adults > 2) return undefined;
+  const children = Math.min(oldestFirst.length - adults, maxPayingChildren);
+  return familyTiers[(adults - 1) * (maxPayingChildren + 1) + children];
+}

@@ -1,0 +1,43 @@
+/** What kind of plan a plan is. Files spell these properties in different ways, or leave them out. */
+import { findVariant, parseObjectId, splitVariant, type Variant } from './id.ts';
+import type { Plan } from './types.ts';
+
+export interface PlanKind {
+  /** A plan that states no market is an individual plan. */
+  readonly market: 'individual' | 'small-group' | 'other';
+  readonly isDental: boolean;
+  /** In lowercase. Expanded Bronze is `bronze`. */
+  readonly metal: string | undefined;
+  /** Undefined if the plan states none; it then counts as sold on the exchange. */
+  readonly variant: Variant | undefined;
+  /** The same for all variants of a plan in a year. */
+  readonly standardId: string;
+}
+
+type Described = Pick<Plan, 'objectId' | 'market' | 'metalLevel' | 'attributes'>;
+
+export const isYes = (text = ''): boolean => /^(yes|y|true)$/i.test(text);
+
+export const toMetal = (metalLevel: string): string => metalLevel.toLowerCase().replace(/^expanded /, '');
+
+const hiosVariantId = /^\d{5}[A-Z]{2}\d{7}-\d\d$/;
+
+export function findKind(plan: Described): PlanKind {
+  const { objectId, market = 'Individual', metalLevel, attributes = {} } = plan;
+  const metal = metalLevel === undefined ? undefined : toMetal(metalLevel);
+  const id = parseObjectId(objectId)?.id ?? attributes['hiosPlanId'] ?? objectId;
+  // An id such as `GOLD-02` names no variant.
+  const variant = findVariant(plan) ?? (hiosVariantId.test(id) ? splitVariant(id).variant : undefined);
+  return {
+    market: /individual/i.test(market) ? 'individual' : /small|shop/i.test(market) ? 'small-group' : 'other',
+    isDental: isYes(attributes['dentalOnly']) || metal === 'high' || metal === 'low' || metal === 'dental',
+    metal,
+    variant,
+    standardId: variant === undefined ? objectId : splitVariant(id).standardId,
+  };
+}
+
+/** Whether a plan can decide a tax credit: an individual silver or dental plan, in its on-exchange variant. */
+export function countsTowardBenchmark({ market, isDental, metal, variant = '01' }: PlanKind): boolean {
+  return market === 'individual' && variant === '01' && (isDental || metal === 'silver');
+}

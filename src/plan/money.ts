@@ -1,0 +1,15 @@
+/** Rules calculate in whole cents, so that no result depends on the order of floating-point operations. */
+
+export const toCents = (dollars: number): number => Math.round(dollars * 100);
+
+export const fromCents = (cents: number): number => cents / 100;
+
+/** Divides whole numbers and rounds halves up, as tax forms do. */
+export const divideRounded = (dividend: number, divisor: number): number =>
+  Math.floor((2 * dividend + divisor) / (2 * divisor));
+
+const million = 1_000_000;
+
+/** Returns a share of an amount, such as 0.9631 of a premium, to the nearest cent. Shares count to six decimals. */
+export const takeShare = (cents: number, share: number): number =>
+  divideRounded(cents * Math.round(share * million), million);

@@ -1,0 +1,94 @@
+import { expect, test } from 'bun:test';
+import { toHousehold } from './household.ts';
+import { lowestPremium, monthlyPremium, toRates } from './premium.ts';
+
+const county = '36001';
+const byAge = { prices: { 0: 300.1, 15: 310, 21: 500, 40: 650.25, 64: 1500 } };
+const byTier = {
+  familyPrices: {
+    adult: 800,
+    couple: 1600,
+    adultAndOneChild: 1360,
+    adultAndTwoChildren: 1370,
+    coupleAndOneChild: 2280,
+  },
+};
+
+function price(premiums, people, place = {}) {
+  const rates = toRates([premiums].flat().map((each) => ({ ratingArea: 1, counties: [county], ...each })));
+  const household = toHousehold(people.map((each) => (typeof each === 'number' ? { age: each } : each)));
+  return monthlyPremium(rates, { county, ...place }, household);
+}
+
+test.each([
+  [[14], 30010],
+  [[15], 31000],
+  [[63], 65025],
+  [[110], 150000],
+  [[2, 41, 14, 21, 20, 16], 65025 + 50000 + 31000 + 31000 + 30010],
+])('ages %j pay %d: everyone 21 or older, plus the three oldest children', (ages, cents) => {
+  expect(price(byAge, ages)).toBe(cents);
+});
+
+test('tobacco users pay the usual rate at ages without a tobacco rate', () => {
+  const people = [18, 40].map((age) => ({ age, usesTobacco: true }));
+  expect(price({ ...byAge, tobaccoPrices: { 21: 600 } }, people)).toBe(31000 + 60000);
+});
+
+test('an unknown rate is never replaced by that of a younger age', () => {
+  const gaps = { ...byAge, tobaccoPrices: { 21: 600 }, unknownAges: [0, 41], unknownTobaccoAges: [64] };
+  expect([[41], [40, 9], [42], [70]].map((ages) => price(gaps, ages))).toEqual([
+    'unknown-rate',
+    'unknown-rate',
+    65025,
+    150000,
+  ]);
+  expect(price(gaps, [{ age: 70, usesTobacco: true }])).toBe('unknown-rate');
+  expect(price([byAge, gaps], [41])).toBe('unknown-rate');
+});
+
+test.each([
+  [{ ...byAge, lastAge: 64 }, 70],
+  [{ ...byAge, lastAge: 5 }, 14],
+  [{ ...byTier, lastAge: 29 }, 50],
+  [{ prices: { 21: 500 } }, 20],
+])('%j is not sold at %d', (premium, age) => {
+  expect(price(premium, [age])).toBe('not-sold');
+});
+
+test('family tiers take the two oldest adults for a couple, unless relationships say otherwise', () => {
+  expect(price(byTier, [50, 48, 23])).toBe(228000);
+  expect(price(byTier, [50, 23, 17])).toBe(228000);
+  expect(price(byTier, [50, { age: 23, relationship: 'dependent' }, 17])).toBe(137000);
+  expect(price(byTier, [22, { age: 20, relationship: 'spouse' }])).toBe(160000);
+  expect(price(byTier, [50, 48, 26])).toBe('no-family-tier');
+});
+
+test('with tiers and rates by age, tiers apply unless only children enroll', () => {
+  const both = { ...byTier, prices: { 0: 329.6 }, lastAge: 20 };
+  expect([[40, 8], [8], [8, 5]].map((ages) => price(both, ages))).toEqual([136000, 32960, 65920]);
+});
+
+test('rates for part of a county need a ZIP code in that part', () => {
+  const part = { ...byAge, counties: [], zipCodes: { [county]: ['12007', '122'] } };
+  const premiums = ['12007', '12299', '12008', undefined].map((zipCode) => price(part, [21], { zipCode }));
+  expect(premiums).toEqual([50000, 50000, 'not-sold', 'not-sold']);
+});
+
+test('the day selects the quarter; without one, the first rates apply', () => {
+  const quarters = [
+    { prices: { 0: 440 }, validFrom: '2026-04-01', validTo: '2026-06-30' },
+    { prices: { 0: 400 }, validFrom: '2026-01-01', validTo: '2026-03-31' },
+  ];
+  const days = [undefined, '2026-03-31', '2026-04-01', '2026-07-01'];
+  expect(days.map((day) => price(quarters, [21], { day }))).toEqual([40000, 40000, 44000, 'not-sold']);
+});
+
+test('of two rates at one place the higher counts, while the lowest premium looks everywhere', () => {
+  const premiums = [
+    { ratingArea: 1, prices: { 0: 800 } },
+    { ratingArea: 2, prices: { 0: 1 } },
+  ];
+  expect(price(premiums, [21])).toBe(80000);
+  expect(lowestPremium(toRates(premiums), toHousehold([{ age: 21 }]))).toBe(100);
+});

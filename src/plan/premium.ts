@@ -1,0 +1,166 @@
+/** A plan's monthly premium for a household, before any tax credit. Amounts are in cents. */
+import { adultAge, type FamilyTier, type Household, hasOnlyChildren } from './household.ts';
+import { toCents } from './money.ts';
+import type { Premium } from './types.ts';
+
+/** The ages at which a rate can change: everyone up to 14 pays the same, and so does everyone 64 or older. */
+export const ageBands: readonly number[] = [0, ...Array.from({ length: 50 }, (_, index) => index + 15)];
+
+/** Returns the position of an age in `ageBands`. */
+const toBandIndex = (age: number): number => Math.max(0, Math.min(age, 64) - 14);
+
+/** One of a plan's `premiums`, in a form that is quick to price. */
+export interface Rates {
+  readonly ratingArea: number;
+  readonly counties: readonly string[];
+  /** For counties that these rates cover in part: the ZIP codes of that part, or their first digits. */
+  readonly zipCodes: Readonly<Record<string, readonly string[]>> | undefined;
+  readonly validFrom: string | undefined;
+  readonly validTo: string | undefined;
+  /** Whether the rating area has no earlier rates. */
+  readonly isFirst: boolean;
+  /** For each age band: cents, `noRate` or `unknownRate`. */
+  readonly byAge: Int32Array | undefined;
+  readonly tobaccoByAge: Int32Array | undefined;
+  /** In dollars, as stored. */
+  readonly byTier: Readonly<Partial<Record<FamilyTier, number>>> | undefined;
+  readonly lastAge: number | undefined;
+}
+
+const noRate = -1;
+const unknownRate = -2;
+
+export function toRates(premiums: readonly Premium[] = []): Rates[] {
+  const starts = new Map<number, string>();
+  for (const { ratingArea, validFrom = '' } of premiums) {
+    const start = starts.get(ratingArea);
+    if (start === undefined || validFrom < start) starts.set(ratingArea, validFrom);
+  }
+  return premiums.map((premium) => ({
+    ratingArea: premium.ratingArea,
+    counties: premium.counties ?? [],
+    zipCodes: premium.zipCodes,
+    validFrom: premium.validFrom,
+    validTo: premium.validTo,
+    isFirst: (premium.validFrom ?? '') === starts.get(premium.ratingArea),
+    byAge: toBandRates(premium.prices, premium.unknownAges),
+    tobaccoByAge: toBandRates(premium.tobaccoPrices, premium.unknownTobaccoAges),
+    byTier: Object.keys(premium.familyPrices ?? {}).length > 0 ? premium.familyPrices : undefined,
+    lastAge: premium.lastAge,
+  }));
+}
+
+/** A stored price holds from its age until the next one. */
+function toBandRates(
+  prices: Premium['prices'] = {},
+  unknownAges: readonly number[] = [],
+): Int32Array | undefined {
+  const rates = new Int32Array(ageBands.length);
+  let rate = noRate;
+  for (const [index, age] of ageBands.entries()) {
+    const price = prices[age];
+    if (price !== undefined) rate = toCents(price);
+    rates[index] = rate;
+  }
+  for (const age of unknownAges) rates[toBandIndex(age)] = unknownRate;
+  return rate === noRate && unknownAges.length === 0 ? undefined : rates;
+}
+
+/** Where and when coverage is bought. */
+export interface Place {
+  readonly county: string;
+  /** Without it, only rates for the whole county apply. */
+  readonly zipCode?: string | undefined;
+  /** As yyyy-MM-dd. Without it, each rating area's first rates apply. */
+  readonly day?: string | undefined;
+}
+
+export const coversPartOf = ({ zipCodes }: Rates, county: string): boolean =>
+  zipCodes?.[county] !== undefined;
+
+export function isValidOn(
+  { validFrom, validTo }: { readonly validFrom?: string | undefined; readonly validTo?: string | undefined },
+  day: string,
+): boolean {
+  return (validFrom === undefined || validFrom <= day) && (validTo === undefined || day <= validTo);
+}
+
+export function appliesAt(rates: Rates, { county, zipCode, day }: Place): boolean {
+  if (day === undefined ? !rates.isFirst : !isValidOn(rates, day)) return false;
+  if (rates.counties.includes(county)) return true;
+  return (
+    zipCode !== undefined && (rates.zipCodes?.[county]?.some((start) => zipCode.startsWith(start)) ?? false)
+  );
+}
+
+/**
+ * Why there is no premium. `not-sold`: not at this place, on this day or at these ages. `unknown-rate`: sold, but a rate is
+ * missing. `no-family-tier`: sold by family tier, and none fits these people.
+ */
+export type NoPremium = 'not-sold' | 'unknown-rate' | 'no-family-tier';
+
+/** If several of a plan's rates apply at a place, the highest premium counts. */
+export function monthlyPremium(
+  planRates: readonly Rates[],
+  place: Place,
+  household: Household,
+): number | NoPremium {
+  let result: number | NoPremium = 'not-sold';
+  for (const rates of planRates) {
+    if (!appliesAt(rates, place)) continue;
+    const premium = priceHousehold(rates, household);
+    if (premium === 'unknown-rate') return premium;
+    if (typeof premium === 'number')
+      result = typeof result === 'number' ? Math.max(result, premium) : premium;
+    else if (result === 'not-sold') result = premium;
+  }
+  return result;
+}
+
+/** Returns a plan's lowest premium wherever it is sold; undefined if it has none for this household. */
+export function lowestPremium(planRates: readonly Rates[], household: Household): number | undefined {
+  const premiums = planRates
+    .map((rates) => priceHousehold(rates, household))
+    .filter((each) => typeof each === 'number');
+  return premiums.length === 0 ? undefined : Math.min(...premiums);
+}
+
+/** A premium is by age or by family tier, never both. Where a plan has both (New York), rates by age are for children alone. */
+function priceHousehold(rates: Rates, household: Household): number | NoPremium {
+  if (rates.byTier === undefined) return priceByAge(rates, household);
+  const byTier = priceByTier(rates, household);
+  if (rates.byAge === undefined) return byTier;
+  const byAge = priceByAge(rates, household);
+  if (hasOnlyChildren(household)) return byAge === 'not-sold' ? byTier : byAge;
+  return typeof byTier === 'number' || byAge === 'not-sold' ? byTier : byAge;
+}
+
+function priceByTier({ byTier, byAge, lastAge }: Rates, { tier, oldestAge }: Household): number | NoPremium {
+  // Next to tiers, a last age below 21 only ends the child-only rate.
+  const limitsTiers = lastAge !== undefined && (byAge === undefined || lastAge >= adultAge);
+  if (limitsTiers && oldestAge > lastAge) return 'not-sold';
+  const price = tier === undefined ? undefined : byTier?.[tier];
+  return price === undefined ? 'no-family-tier' : toCents(price);
+}
+
+function priceByAge(
+  { byAge, tobaccoByAge, lastAge }: Rates,
+  { payers, oldestAge }: Household,
+): number | NoPremium {
+  if (lastAge !== undefined && oldestAge > lastAge) return 'not-sold';
+  if (byAge === undefined) return 'unknown-rate';
+  let sum = 0;
+  let isKnown = true;
+  for (const { age, usesTobacco } of payers) {
+    const band = toBandIndex(age);
+    const usual = byAge[band] ?? noRate;
+    if (usual === noRate) return 'not-sold';
+    const tobacco = usesTobacco ? (tobaccoByAge?.[band] ?? noRate) : noRate;
+    if (usual === unknownRate || tobacco === unknownRate) isKnown = false;
+    sum += tobacco === noRate ? usual : tobacco;
+  }
+  return isKnown ? sum : 'unknown-rate';
+}
+
+/** The yearly cost is 12 premiums plus the cost of care. */
+export const yearlyCost = (premium: number, careCost: number): number => 12 * premium + careCost;
