@@ -1,7 +1,8 @@
 import { useState } from 'preact/hooks';
 import { listServices, type Service } from '../plan/benefits.ts';
 import { type Price, parsePrice, toPrice } from '../plan/cost-sharing.ts';
-import type { Plan } from '../plan/types.ts';
+import { findCopayAfter } from '../plan/merge.ts';
+import type { Benefit, Plan } from '../plan/types.ts';
 import { client, take, toReason } from './api.ts';
 
 /** Returns what people type for a price: without the deductible, which has a box of its own. */
@@ -99,10 +100,16 @@ async function change(id: string, seen: Service, price: Price): Promise<Service 
     const { benefits = [] } = plan;
     const at = benefits.findIndex(({ objectId }) => objectId === seen.id);
     const { copay, coinsurance, per, deductibleApplies, text, ...kept } = benefits[at] ?? {};
+    // `at` is the position of a benefit, which has been found above.
+    const benefit = { ...kept, ...price } as Benefit;
+    const ownCopay = findCopayAfter(plan, { benefits: benefits.with(at, benefit) });
     const written = client.PATCH('/v1/plans/{objectId}', {
       params: { path: { objectId: id }, header: { 'If-Match': etag } },
       headers: { 'content-type': 'application/json-patch+json' },
-      body: [{ op: 'replace', path: `/benefits/${at}`, value: { ...kept, ...price } }],
+      body: [
+        { op: 'replace', path: `/benefits/${at}`, value: benefit },
+        { op: 'replace', path: '/planCostShares/copay', value: ownCopay },
+      ],
     });
     // Somebody has changed the plan since it was read.
     if ((await written).response.status === 412) continue;

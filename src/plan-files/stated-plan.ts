@@ -1,5 +1,5 @@
 import { toObjectId } from '../plan/id.ts';
-import { findHighestCopay, mergePlans } from '../plan/merge.ts';
+import { findCopayAfter, mergePlans } from '../plan/merge.ts';
 import type { Plan } from '../plan/types.ts';
 import { Row, type TableRow, type UnreadableCell } from './sheets/row.ts';
 import { allColumns } from './table/columns.ts';
@@ -66,12 +66,13 @@ export function statePlan(
       );
       const all = [...benefits, ...(removesMissing ? [] : missing)];
       const whole = { ...plan, benefits: all.toSorted((a, b) => ((a.code ?? '') < (b.code ?? '') ? -1 : 1)) };
-      whole.planCostShares = { ...plan.planCostShares, copay: findHighestCopay(whole) };
       // What no table can say about the stored plan stays as well.
       const said = toTablePlan(former, org, () => {}) ?? whole;
+      const merged = mergePlans(said, stored, whole).plan;
+      const planCostShares = { ...merged.planCostShares, copay: findCopayAfter(stored, merged) };
       return {
         cells,
-        plan: mergePlans(said, stored, whole).plan,
+        plan: { ...merged, planCostShares },
         missing: removesMissing ? [] : missing.map(({ name }) => name),
       };
     },

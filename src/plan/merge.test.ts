@@ -1,6 +1,7 @@
 import { expect, test } from 'bun:test';
+import fc from 'fast-check';
 import type { components } from '../routes/generated/types.ts';
-import { mergePlans } from './merge.ts';
+import { findCopayAfter, mergePlans } from './merge.ts';
 
 type Schemas = components['schemas'];
 
@@ -99,14 +100,47 @@ test('the same new price on both sides is no conflict', () => {
   expect(merged).toEqual({ plan: theirs, conflicts: [] });
 });
 
-test('keeps a copay of the plan that does not follow from its benefits', () => {
-  const base = makePlan({ a: { copay: 10 } });
-  const mine = { ...base, planCostShares: { ...base.planCostShares, copay: 5 } };
-  expect(mergePlans(base, mine, makePlan({ a: { copay: 20 } })).plan.planCostShares.copay).toBe(5);
+const withCopays = (own: number, a: number, b: number) => {
+  const plan = makePlan({ a: { copay: a }, b: { copay: b } });
+  return { ...plan, planCostShares: { ...plan.planCostShares, copay: own } };
+};
+
+test("a plan's copay follows its benefits only if it was the highest of them", () => {
+  const after = makePlan({ a: { copay: 20 } });
+  expect(findCopayAfter(withCopays(30, 30, 10), after)).toBe(20);
+  expect(findCopayAfter(withCopays(5, 30, 10), after)).toBe(5);
+});
+
+test('undo changes only what the undone revision changed', () => {
+  const amounts = fc.array(fc.constantFrom(10, 30, 500), { minLength: 6, maxLength: 6 });
+  const toPlan = ([own, a, b, first, second, sbc]) => {
+    // 10 stands for an absent entry.
+    const entries = (values) => Object.entries(values).filter(([, value]) => value !== 10);
+    const dictionary = (name, values) =>
+      entries(values).length === 0 ? {} : { [name]: Object.fromEntries(entries(values)) };
+    return {
+      ...withCopays(own, a, b),
+      ...dictionary('attributes', { first, second }),
+      ...dictionary('documents', { sbc }),
+    };
+  };
+  fc.assert(
+    fc.property(amounts, amounts, amounts, (before, after, present) => {
+      const isDerived = [before, after, present].every(([own, a, b]) => own === Math.max(a, b));
+      const expected = present.map((value, at) => (value === after[at] ? before[at] : value));
+      if (isDerived) expected[0] = Math.max(expected[1], expected[2]);
+      const disputed = present.filter(
+        (value, at) => !(isDerived && at === 0) && new Set([before[at], after[at], value]).size === 3,
+      );
+      const { plan, conflicts } = mergePlans(toPlan(after), toPlan(before), toPlan(present));
+      expect([plan, conflicts.length]).toEqual([toPlan(expected), disputed.length]);
+    }),
+    { seed: 54, numRuns: 1_000 },
+  );
 });
 
 test('a list with the same code twice is a conflict as a whole', () => {
-  const withCopays = (a: number, b: number) => makePlan({ a: { copay: a }, b: { code: 'a', copay: b } });
-  const { plan, conflicts } = mergePlans(withCopays(1, 2), withCopays(3, 2), withCopays(1, 4));
-  expect([plan, conflicts.map(({ path }) => path)]).toEqual([withCopays(1, 4), ['/benefits']]);
+  const twice = (a: number, b: number) => makePlan({ a: { copay: a }, b: { code: 'a', copay: b } });
+  const { plan, conflicts } = mergePlans(twice(1, 2), twice(3, 2), twice(1, 4));
+  expect([plan, conflicts.map(({ path }) => path)]).toEqual([twice(1, 4), ['/benefits']]);
 });

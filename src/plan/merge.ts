@@ -15,6 +15,9 @@ export interface Conflict {
 /** These say together what a member pays: a copay of one side and a coinsurance of the other would be a third price. */
 const priceMembers = ['covered', 'copay', 'coinsurance', 'per', 'deductibleApplies', 'text'];
 
+/** Objects whose entries are independent of each other, so that an absent one is the same as an empty one. */
+const dictionaries = /^\/(?:attributes|documents|premiums\/[^/]+\/(?:zipCodes|familyPrices))$/;
+
 /**
  * Applies the changes from `base` to `mine` to another successor of `base`. A value that both have changed stays as in
  * `theirs`, and is returned as a conflict.
@@ -25,23 +28,30 @@ export function mergePlans(
   theirs: Plan,
 ): { readonly plan: Plan; readonly conflicts: readonly Conflict[] } {
   const conflicts: Conflict[] = [];
-  const sides = [base, mine, theirs].map(withoutHighestCopay) as unknown as Sides<JsonObject>;
+  const plans = [base, mine, theirs];
+  // A copay that follows the benefits on every side is calculated, not merged: two changed benefits are no conflict.
+  const isDerived = plans.every(hasHighestCopay);
+  const sides = plans.map((each) => (isDerived ? withCopay(each, 0) : each)) as unknown as Sides<JsonObject>;
   // Each side is a plan, and so is what they have in common with its changes.
   const plan = mergeObjects('', sides, conflicts) as unknown as Plan;
-  if (plan.planCostShares.copay === undefined) plan.planCostShares.copay = findHighestCopay(plan);
-  return { plan, conflicts };
+  return { plan: isDerived ? withCopay(plan, findHighestCopay(plan)) : plan, conflicts };
 }
 
 /** The highest copay of a plan's benefits: so a list with a maximum copay has no plan that charges more. */
 export const findHighestCopay = ({ benefits = [] }: Pick<Plan, 'benefits'>): number =>
   Math.max(0, ...benefits.map(({ copay = 0 }) => copay));
 
-/** Leaves out the plan's copay if it follows from its benefits: two changed benefits are no conflict. */
-function withoutHighestCopay(plan: Plan): unknown {
-  const { copay, ...others } = plan.planCostShares;
-  const isDerived = plan.benefits !== undefined && copay === findHighestCopay(plan);
-  return isDerived ? { ...plan, planCostShares: others } : plan;
-}
+const hasHighestCopay = (plan: Plan): boolean =>
+  plan.benefits !== undefined && plan.planCostShares.copay === findHighestCopay(plan);
+
+/** Returns a plan's own copay once it has other benefits: it follows them only if it was the highest before. */
+export const findCopayAfter = (before: Plan, after: Pick<Plan, 'benefits'>): number =>
+  hasHighestCopay(before) ? findHighestCopay(after) : before.planCostShares.copay;
+
+const withCopay = (plan: Plan, copay: number): Plan => ({
+  ...plan,
+  planCostShares: { ...plan.planCostShares, copay },
+});
 
 type Sides<Value> = readonly [base: Value, mine: Value, theirs: Value];
 
@@ -49,6 +59,11 @@ function merge(path: string, sides: Sides<Json | undefined>, conflicts: Conflict
   const [base, mine, theirs] = sides;
   if (isSame(mine, base)) return theirs;
   if (isSame(theirs, base) || isSame(mine, theirs)) return mine;
+  if (dictionaries.test(path)) {
+    const objects = sides.map((side) => side ?? {}) as unknown as Sides<JsonObject>;
+    const merged = mergeObjects(path, objects, conflicts);
+    return Object.keys(merged).length === 0 ? undefined : merged;
+  }
   if (sides.every(isObject)) return mergeObjects(path, sides as unknown as Sides<JsonObject>, conflicts);
   const lists = sides.map((side = []) => (Array.isArray(side) ? toItems(side) : undefined));
   if (lists.every((list) => list !== undefined))
