@@ -48,7 +48,8 @@ export class FilesApi {
         () => undefined,
       );
       if (response?.status === 401) throw new SignedOutError('You are signed out.');
-      if (response !== undefined && ![408, 429, 502, 503, 504].includes(response.status)) {
+      const retried = [408, 429, 502, 503, 504].filter((status) => !expected.includes(status));
+      if (response !== undefined && !retried.includes(response.status)) {
         if (!response.ok && !expected.includes(response.status))
           throw new ExplainedError(await readReason(response));
         const value = await read(response).catch((error) => {
@@ -105,6 +106,7 @@ async function readReason(response: Response): Promise<string> {
 export class SinglePlans implements StoredPlans {
   readonly #api: FilesApi;
   readonly #revisions = new Map<string, number>();
+  #isHistoryBehind = false;
 
   constructor(api: FilesApi) {
     this.#api = api;
@@ -139,11 +141,23 @@ export class SinglePlans implements StoredPlans {
    * copy of the newest revision.
    */
   async readRevision(objectId: string, revision: number) {
-    const page = await this.#api.get<Schemas['RevisionPage']>(toRevisionsPath(objectId));
-    const { items = [] } = page ?? {};
+    const newest = this.#revisions.get(objectId);
+    const items = newest === undefined ? [] : await this.#listRevisions(objectId, newest);
     const at = items.findIndex((each) => each.revision === revision);
     const isOwn = at > 0 && items.slice(0, at).every(({ actor }) => actor === this.#api.claims.sub);
-    const base = isOwn ? this.#revisions.get(objectId) : undefined;
+    const base = isOwn ? newest : undefined;
     return readRevision(this.read, objectId, base ?? revision);
+  }
+
+  /** Lists revisions, including `newest`. Returns none while the history lags: it could lack a colleague's change. */
+  async #listRevisions(objectId: string, newest: number): Promise<Schemas['RevisionPage']['items']> {
+    if (this.#isHistoryBehind) return [];
+    const read = async (response: Response) => {
+      // Waiting again for each further plan would take too long.
+      if (response.status === 503) this.#isHistoryBehind = true;
+      return response.ok ? ((await response.json()) as Schemas['RevisionPage']).items : [];
+    };
+    const headers = { 'change-token': String(newest) };
+    return await this.#api.request(toRevisionsPath(objectId), read, { headers }, [404, 503]);
   }
 }
