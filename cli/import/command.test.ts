@@ -228,6 +228,17 @@ test('--dry-run prints what would change, and stores nothing', async () => {
   ]);
 });
 
+test('prints no control characters of stored plans or files', async () => {
+  const header = 'plan,planYear,planType,validFrom,deductible,benefit,covered,copay,notes';
+  const row = (id, copay, notes) => `${id},2026,PPO,2026-01-01,0,X-ray,yes,${copay},${notes}`;
+  await run([header, row('P', '$30', 'a\u001b[2Kb')].join('\n'));
+  const edited = [header, row('P', '$30', 'new'), row('Q', '\u009b2K', '')].join('\n');
+  const { printed, output } = await run(edited, '--dry-run');
+  expect(printed).toContain('a\\u001b[2Kb');
+  expect(output).toContain('\\u009b2K');
+  expect((printed + output).replaceAll('\n', '')).not.toMatch(/\p{Cc}/u);
+});
+
 test('--dry-run misses no plans of other years and issuers', async () => {
   await run(`${table}Q,2025,PPO,A,2025-01-01,0,X-ray,yes,$30\nR,2026,PPO,B,2026-01-01,0,X-ray,yes,$30\n`);
   expect((await run(table, '--dry-run')).printed).toContain('2 unchanged  0 missing');

@@ -1,5 +1,6 @@
 import { readLine } from '../../src/handlers/imports/read-line.ts';
 import type { Line } from '../../src/json/lines.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
 import { describeChanges } from '../../src/plan/describe.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { Decision } from '../../src/plan-files/decide.ts';
@@ -33,8 +34,9 @@ export async function printComparisons(
   const list = ({ kind, text, changes = [], notes = [] }: Comparison): void => {
     counts[kind]++;
     isWhole &&= kind !== 'invalid' && notes.length === 0;
-    if (kind !== 'unchanged' || notes.length > 0) console.log(`${kind.padEnd(8)} ${text}`);
-    for (const detail of [...changes, ...notes.map((note) => `${note}.`)]) console.log(`  ${detail}`);
+    if (kind !== 'unchanged' || notes.length > 0) console.log(`${kind.padEnd(8)} ${toPrintable(text)}`);
+    for (const detail of [...changes, ...notes.map((note) => `${note}.`)])
+      console.log(`  ${toPrintable(detail)}`);
   };
   for await (const comparison of comparisons) list(comparison);
   for (const objectId of stored.listMissing()) list({ kind: 'missing', text: objectId });

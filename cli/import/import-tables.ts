@@ -2,6 +2,7 @@ import { CliError } from '../../local/cli-error.ts';
 import { unlessAborted } from '../../local/interrupt.ts';
 import { readClaim } from '../../local/token.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
 import type { ReadPlans } from '../../src/plan-files/open-plan-files.ts';
 import type { UnreadableCell } from '../../src/plan-files/sheets/row.ts';
 import type { Api } from './api.ts';
@@ -50,7 +51,7 @@ export async function importTables(
   const said = new Set<string>();
   const note = (text: string): void => {
     // Files may be read twice.
-    if (!said.has(text)) console.error(text);
+    if (!said.has(text)) console.error(toPrintable(text));
     said.add(text);
   };
   const report = (cell: UnreadableCell) => cells.add(cell);
@@ -79,7 +80,7 @@ export async function importTables(
     return await unlessAborted(signal, printComparisons(comparisons, await readStored()));
   };
   const code = await work();
-  for (const text of cells.describe()) console.error(text);
+  for (const text of cells.describe()) console.error(toPrintable(text));
   return cells.count > 0 ? code || 1 : code;
 }
 

@@ -2,6 +2,7 @@ import { statSync } from 'node:fs';
 import type { Instance } from '../../local/instance.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { type Line, readLines } from '../../src/json/lines.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
 import { userPath } from '../user-path.ts';
 import { resolveExchanges } from './exchange.ts';
 import { Failures } from './failures.ts';
@@ -69,7 +70,7 @@ export function openTransfer(
   let notes = 0;
   const say = (text: string): void => {
     notes += 1;
-    bar.say(text);
+    bar.say(toPrintable(text));
   };
   const plans = new PlanFile(openSource(path), begin.offset, maxLineBytes);
   return {
@@ -122,7 +123,7 @@ export async function transferAll(transfer: Transfer, options: Omit<Connection, 
   if (sender.token !== undefined)
     console.error(`To find these plans at once, send the header Change-Token: ${sender.token}.`);
   const { failed = 0 } = position().outcomes;
-  for (const reason of failures.reasons) console.error(reason);
+  for (const reason of failures.reasons) console.error(toPrintable(reason));
   if (failed > 0) console.error(`${failed} lines failed. See ${failures.path}.`);
   return warnIfCut(plans) || failed > 0 || transfer.notes() > 0 ? 1 : 0;
 }
