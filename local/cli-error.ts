@@ -1,11 +1,13 @@
 import { ExplainedError } from '../src/lib/explained-error.ts';
-import { program } from './program.ts';
+import { isProduction, program } from './program.ts';
 
 /** Commands print its message without a stack. */
 export { ExplainedError as CliError };
 
 /** Handles a rejection of `fetch`. */
 export function throwUnreachable(what: string, cause: unknown): never {
-  const remedy = `Check it with ${program} status, or start it with ${program} up.`;
+  const remedy = isProduction
+    ? 'Check that it is running, and its address in the settings.'
+    : `Check it with ${program} status, or start it with ${program} up.`;
   throw new ExplainedError(`${what} does not respond. ${remedy}`, { cause });
 }

@@ -2,8 +2,7 @@ import { afterAll, expect, test } from 'bun:test';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { chooseAddresses } from '../cli/commands/one-shot.ts';
-import { endpointVariables, toEndpoints } from './endpoints.ts';
+import { chooseAddresses, endpointVariables, toEndpoints } from './endpoints.ts';
 import { openInstance } from './instance.ts';
 
 const environment = {

@@ -1,6 +1,8 @@
 import { sentinels } from '../src/config/fields.ts';
+import { settings } from '../src/config/settings.ts';
 import type { RedisAddress } from '../src/store/connection.ts';
 import type { Environment, Instance } from './instance.ts';
+import { isProduction } from './program.ts';
 import { rabbitmqPassword } from './secrets.ts';
 
 /** Services that an instance either starts itself or uses as external ones. */
@@ -38,7 +40,7 @@ export function toEndpoints(instance: Instance, env: Environment): Endpoints {
   const rabbitmqUser = () => `planbase:${rabbitmqPassword(instance)}`;
   const services = Object.keys(variables) as Service[]; // keys widens to string
   return {
-    apiUrl: `http://${local(ports.api)}`,
+    apiUrl: isProduction ? configuredApiUrl(env) : `http://${local(ports.api)}`,
     redisUrl: given['REDIS_URL'] || `redis://${local(ports.redis)}`,
     redisSentinels:
       instance.hasReplicas && !given['REDIS_URL']
@@ -56,8 +58,18 @@ export function toEndpoints(instance: Instance, env: Environment): Endpoints {
   };
 }
 
+/** Returns API_URL, or the address at which the settings make an API on this machine listen. */
+function configuredApiUrl(env: Environment): string {
+  if (env['API_URL']) return env['API_URL'];
+  const host = env['API_HOST'] || '127.0.0.1';
+  const reachable = host === '0.0.0.0' || host === '::' ? '127.0.0.1' : host;
+  const port = env['API_PORT'] || settings.apiPort.fallback;
+  return `http://${reachable.includes(':') ? `[${reachable}]` : reachable}:${port}`;
+}
+
 /** Removes the variables whose value is an address of the instance itself, as ./dev env prints it. */
 function withoutOwnAddresses({ ports }: Instance, env: Environment): Environment {
+  if (isProduction) return env;
   const own = new Set(Object.values(ports).map((port) => `127.0.0.1:${port}`));
   const isOwn = (urls = '') => urls.split(',').every((url) => own.has(URL.parse(url)?.host ?? ''));
   const names = Object.values(variables).filter((name) => isOwn(env[name]));
@@ -86,4 +98,15 @@ export function endpointVariables(endpoints: Endpoints): Record<string, string> 
     ELASTICSEARCH_URLS: endpoints.elasticsearchUrls.join(','),
     AUTH_ISSUER: endpoints.authIssuer,
   };
+}
+
+/** Returns the addresses of the running instance, unless the environment names other engines. */
+export function chooseAddresses(
+  instance: Instance,
+  env: Environment,
+  running: Environment | undefined,
+): Environment {
+  const endpoints = toEndpoints(instance, env);
+  const namesEngines = [...endpoints.external].some((service) => service !== 'issuer');
+  return running === undefined || namesEngines ? endpointVariables(endpoints) : running;
 }

@@ -4,7 +4,7 @@ import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
 import { CliError } from './cli-error.ts';
 import { choosePorts, type InstanceName, isInstanceName, type Ports } from './ports.ts';
-import { isCheckout, root } from './program.ts';
+import { isCheckout, isProduction, root } from './program.ts';
 import { readPortBase } from './supervisor/state.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -68,6 +68,11 @@ export function openInstance(name: string, env: Environment): Instance {
     engineFolder: join(engineTop, name, 'data'),
     cacheFolder: join(engineTop, 'cache'),
   };
+}
+
+/** Returns the instance that commands work on. In production, they use only its folder, for downloads and progress. */
+export function chooseInstance(env: Environment): Instance {
+  return openInstance(isProduction ? 'dev' : env['PLANBASE_INSTANCE'] || 'dev', env);
 }
 
 /** Exists if the instance was started with replicas: only they may have the newest data. */

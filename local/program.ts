@@ -4,8 +4,11 @@ import { dirname, join } from 'node:path';
 /** Folder of the checkout, or of the installed npm package. */
 export const root = dirname(import.meta.dir);
 
-/** Whether this is a checkout, with `./dev` and the commands for developers. The npm package has neither. */
-export const isCheckout = existsSync(join(root, 'dev'));
+/** Whether the settings name all engines and the API, as in docs/production.md, so that there is no instance to run. */
+export const isProduction = process.env['PLANBASE_INSTANCE'] === 'none';
+
+/** Whether this is a developer's checkout, with `./dev`. */
+export const isCheckout = !isProduction && existsSync(join(root, 'dev'));
 
 /** The command as the user types it, for messages. npm sets `npm_command` for programs that npx starts. */
 export const program = isCheckout ? './dev' : process.env['npm_command'] ? 'npx planbase' : 'planbase';

@@ -117,14 +117,14 @@ export const suites: readonly Suite[] = [
   onEngines('bulk-load', 240, { lane: 'background', long: true }),
   onEngines('fairness', 240, { lane: 'alone', long: true, turn: 1 }),
   // It starts its own instance, whose roles reach the engines through proxies that can be cut.
-  command('chaos', 300, ['bun', 'cli/main.ts', 'chaos', '--minutes', '3', '--empty-redis'], {
+  command('chaos', 300, ['bun', 'workshop/main.ts', 'chaos', '--minutes', '3', '--empty-redis'], {
     tools: [engines],
     lane: 'alone',
     long: true,
     turn: 0,
   }),
   // The same for a Redis with replicas.
-  command('failover', 300, ['bun', 'cli/main.ts', 'chaos', '--minutes', '2', '--replicas'], {
+  command('failover', 300, ['bun', 'workshop/main.ts', 'chaos', '--minutes', '2', '--replicas'], {
     tools: [engines],
     lane: 'alone',
     long: true,

@@ -1,39 +1,28 @@
-import { isCheckout } from '../../local/program.ts';
-import type { Command } from './command.ts';
-import { devConsole } from './console.ts';
-import { down } from './down.ts';
-import { env } from './env.ts';
-import { exportPlans } from './export.ts';
-import { importPlans } from './import.ts';
-import { oneShots } from './one-shot.ts';
-import { partCommands } from './part.ts';
-import { status } from './status.ts';
-import { token } from './token.ts';
-import { up } from './up.ts';
+import { isProduction } from '../../local/program.ts';
+import { maintenanceCommands, serviceCommands } from '../../src/commands/all.ts';
+import type { Commands } from '../../src/commands/command.ts';
+import { onInstance } from './on-instance.ts';
 
-/** The commands for users, in the order of the help. */
-const userCommands: readonly Command[] = [
-  up,
-  down,
-  status,
-  ...partCommands,
-  token,
-  importPlans,
-  exportPlans,
-  devConsole,
-  ...oneShots,
-  env,
-];
+/** Commands that start, stop and describe the instance on this machine. */
+const instanceCommands: Commands = {
+  up: async () => (await import('./up.ts')).up,
+  down: async () => (await import('./down.ts')).down,
+  status: async () => (await import('./status.ts')).status,
+  start: async () => (await import('./part.ts')).start,
+  stop: async () => (await import('./part.ts')).stop,
+  kill: async () => (await import('./part.ts')).kill,
+  env: async () => (await import('./env.ts')).env,
+};
 
-/** Returns every command. */
-export async function listCommands(): Promise<readonly Command[]> {
-  return isCheckout
-    ? [...userCommands, ...(await import('../../workshop/commands/developer.ts')).developerCommands]
-    : userCommands;
-}
+/** Clients of the API. */
+const clientCommands: Commands = {
+  token: async () => (await import('./token.ts')).token,
+  import: async () => (await import('./import.ts')).importPlans,
+  export: async () => (await import('./export.ts')).exportPlans,
+  console: async () => (await import('./console.ts')).devConsole,
+};
 
-/** Returns the command with this name. Loads those for developers, which takes longer, only if necessary. */
-export async function findCommand(name: string | undefined): Promise<Command | undefined> {
-  const isIt = (command: Command) => command.name === name;
-  return userCommands.find(isIt) ?? (await listCommands()).find(isIt);
-}
+/** The commands of `planbase`. In production, systemd runs the processes, so there is no instance. */
+export const userCommands: Commands = isProduction
+  ? { ...clientCommands, ...serviceCommands }
+  : { ...instanceCommands, ...clientCommands, ...onInstance(maintenanceCommands) };

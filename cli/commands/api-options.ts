@@ -1,8 +1,8 @@
 import { toEndpoints } from '../../local/endpoints.ts';
 import type { Environment, Instance } from '../../local/instance.ts';
 import { defaultTokenRequest, fetchToken, requireOrg } from '../../local/token.ts';
+import type { Options } from '../../src/commands/command.ts';
 import type { Api } from '../import/api.ts';
-import type { Options } from './command.ts';
 
 /** Options of commands that also work with another API. */
 export const apiOptions = {

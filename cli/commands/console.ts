@@ -1,15 +1,15 @@
 import { join } from 'node:path';
 import { CliError } from '../../local/cli-error.ts';
 import { toEndpoints } from '../../local/endpoints.ts';
-import { makeFolder } from '../../local/instance.ts';
+import { chooseInstance, makeFolder } from '../../local/instance.ts';
 import { defaultTokenRequest, fetchToken } from '../../local/token.ts';
+import { defineCommand } from '../../src/commands/command.ts';
 import { type Chunks, readText } from '../../src/plan-files/sheets/decode.ts';
 import { formatResponse } from '../console/format-response.ts';
 import { readRequests } from '../console/interactive.ts';
 import { parseConsole } from '../console/parse.ts';
 import { type Destination, send } from '../console/send.ts';
 import { userPath } from '../user-path.ts';
-import { defineCommand } from './command.ts';
 
 export const devConsole = defineCommand(
   'console',
@@ -34,7 +34,8 @@ export const devConsole = defineCommand(
     exitCodes: '1 also if a request from a file failed.',
     examples: ['console', 'console queries.txt', 'console queries.txt --direct --json'],
   },
-  async ({ values, operands, instance, env }) => {
+  async ({ values, operands, env }) => {
+    const instance = chooseInstance(env);
     if (operands.length > 1) throw new CliError('Give one file only.');
     if (values.url !== undefined && values.direct)
       throw new CliError('--direct cannot be combined with --url.');

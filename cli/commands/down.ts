@@ -1,7 +1,8 @@
+import { chooseInstance } from '../../local/instance.ts';
 import { withLock } from '../../local/lock.ts';
 import { program } from '../../local/program.ts';
 import { stopInstance } from '../../local/stop.ts';
-import { defineCommand } from './command.ts';
+import { defineCommand } from '../../src/commands/command.ts';
 
 export const down = defineCommand(
   'down',
@@ -13,7 +14,8 @@ export const down = defineCommand(
     },
     examples: ['down', 'down --purge'],
   },
-  async ({ values: { purge }, instance }) => {
+  async ({ values: { purge }, env }) => {
+    const instance = chooseInstance(env);
     const ran = await withLock(instance.lockFile, () => stopInstance(instance, purge, console.log));
     console.log(`${ran ? 'Stopped' : 'Nothing was running'}${purge ? ', data removed' : ''}.`);
     return 0;

@@ -1,7 +1,8 @@
 import { tryConnect } from '../../local/control.ts';
 import { endpointVariables, toEndpoints } from '../../local/endpoints.ts';
+import { chooseInstance } from '../../local/instance.ts';
 import { program } from '../../local/program.ts';
-import { defineCommand } from './command.ts';
+import { defineCommand } from '../../src/commands/command.ts';
 
 export const env = defineCommand(
   'env',
@@ -12,7 +13,8 @@ export const env = defineCommand(
       `those that ${program} up would use.`,
     examples: ['env'],
   },
-  async ({ instance, env }) => {
+  async ({ env }) => {
+    const instance = chooseInstance(env);
     const control = await tryConnect(instance.name);
     const variables = control?.env ?? endpointVariables(toEndpoints(instance, env));
     control?.close();

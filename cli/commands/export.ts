@@ -1,7 +1,9 @@
 import { createReadStream, createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { CliError } from '../../local/cli-error.ts';
+import { chooseInstance } from '../../local/instance.ts';
 import { onInterrupt } from '../../local/interrupt.ts';
+import { defineCommand } from '../../src/commands/command.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { toState } from '../../src/plan/states.ts';
 import type { Chunks } from '../../src/plan-files/sheets/decode.ts';
@@ -12,7 +14,6 @@ import { endLine, maxLineBytes } from '../import/sender.ts';
 import { userPath } from '../user-path.ts';
 import { writeWhole } from '../write-whole.ts';
 import { apiOptions, openApi } from './api-options.ts';
-import { defineCommand } from './command.ts';
 
 export const exportPlans = defineCommand(
   'export',
@@ -31,7 +32,8 @@ export const exportPlans = defineCommand(
     exitCodes: '1 if a plan was left out, 130 if interrupted.',
     examples: ['export --out plans.xlsx', 'export --state TX --year 2026 --out plans.csv'],
   },
-  async ({ values, instance, env }) => {
+  async ({ values, env }) => {
+    const instance = chooseInstance(env);
     const [, kind] = /\.(xlsx|csv|ndjson)$/.exec(values.out ?? '') ?? [];
     if (values.out === undefined || kind === undefined)
       throw new CliError('Name the file: --out plans.xlsx, plans.csv or plans.ndjson.');

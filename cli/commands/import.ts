@@ -1,7 +1,9 @@
 import { createWriteStream, existsSync, statSync } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { CliError } from '../../local/cli-error.ts';
+import { chooseInstance } from '../../local/instance.ts';
 import { onInterrupt, unlessAborted } from '../../local/interrupt.ts';
+import { defineCommand } from '../../src/commands/command.ts';
 import type { Line } from '../../src/json/lines.ts';
 import { openPlanFiles } from '../../src/plan-files/open-plan-files.ts';
 import type { Api } from '../import/api.ts';
@@ -13,7 +15,6 @@ import { type ConvertedTable, openTransfer, transferAll } from '../import/transf
 import { userPath } from '../user-path.ts';
 import { writeWhole } from '../write-whole.ts';
 import { apiOptions, openApi } from './api-options.ts';
-import { defineCommand } from './command.ts';
 
 export const importPlans = defineCommand(
   'import',
@@ -49,7 +50,8 @@ export const importPlans = defineCommand(
       'import - --replace < plans.ndjson',
     ],
   },
-  async ({ values, operands, instance, env }) => {
+  async ({ values, operands, env }) => {
+    const instance = chooseInstance(env);
     const [file] = operands;
     if (file === undefined || (file === '-' && operands.length > 1))
       throw new CliError('Give a file, or - alone for standard input.');

@@ -1,39 +1,38 @@
 import { constants } from 'node:os';
 import { CliError } from '../../local/cli-error.ts';
 import { connect } from '../../local/control.ts';
+import { chooseInstance } from '../../local/instance.ts';
 import { program } from '../../local/program.ts';
-import { type Command, defineCommand } from './command.ts';
+import { type Command, type Content, defineCommand } from '../../src/commands/command.ts';
 
 const part = ['<part>', `A name from ${program} status, such as relay or es02.`] as const;
 const signal = ['[signal]', 'The signal, such as TERM or SIGSTOP. Default: SIGKILL.'] as const;
 
-/** Commands for the control socket of an instance. */
-export const partCommands: readonly Command[] = [
-  partCommand('start', 'start a part that was stopped', {
-    purpose: 'Starts a part of the running instance that was stopped, and waits until it is ready.',
-    operands: [part],
-    examples: ['start relay'],
-  }),
-  partCommand('stop', 'stop a part until it is started again', {
-    purpose: `Stops a part of the running instance. It stays down until ${program} start.`,
-    operands: [part],
-    examples: ['stop es02'],
-  }),
-  partCommand('kill', 'send a signal to a part', {
-    purpose: 'Sends a signal to a part of the running instance. If the part dies, it is restarted.',
-    operands: [part, signal],
-    examples: ['kill redis', 'kill relay SIGSTOP'],
-  }),
-];
+export const start = partCommand('start', 'start a part that was stopped', {
+  purpose: 'Starts a part of the running instance that was stopped, and waits until it is ready.',
+  operands: [part],
+  examples: ['start relay'],
+});
+
+export const stop = partCommand('stop', 'stop a part until it is started again', {
+  purpose: `Stops a part of the running instance. It stays down until ${program} start.`,
+  operands: [part],
+  examples: ['stop es02'],
+});
+
+export const kill = partCommand('kill', 'send a signal to a part', {
+  purpose: 'Sends a signal to a part of the running instance. If the part dies, it is restarted.',
+  operands: [part, signal],
+  examples: ['kill redis', 'kill relay SIGSTOP'],
+});
 
 function partCommand(
   operation: 'start' | 'stop' | 'kill',
   summary: string,
-  content: Parameters<typeof defineCommand>[2] & {
-    readonly operands: readonly (readonly [string, string])[];
-  },
+  content: Content & Required<Pick<Content, 'operands'>>,
 ): Command {
-  return defineCommand(operation, summary, content, async ({ operands, instance }) => {
+  return defineCommand(operation, summary, content, async ({ operands, env }) => {
+    const instance = chooseInstance(env);
     const [name, given = 'KILL'] = operands;
     if (name === undefined || operands.length > content.operands.length) {
       const usage = content.operands.map(([operand]) => operand).join(' ');

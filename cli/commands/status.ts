@@ -2,12 +2,13 @@ import { tryConnect } from '../../local/control.ts';
 import { toEndpoints } from '../../local/endpoints.ts';
 import { findFaults } from '../../local/external.ts';
 import type { Environment, Instance } from '../../local/instance.ts';
+import { chooseInstance } from '../../local/instance.ts';
 import { table } from '../../local/print.ts';
 import { program } from '../../local/program.ts';
 import { findPrimary } from '../../local/replicas.ts';
 import { listRunning } from '../../local/stop.ts';
 import { readState } from '../../local/supervisor/state.ts';
-import { defineCommand } from './command.ts';
+import { defineCommand } from '../../src/commands/command.ts';
 
 const notRunning = 3; // As in systemctl(1).
 
@@ -23,7 +24,8 @@ export const status = defineCommand(
     exitCodes: `${notRunning} if the instance is not running.`,
     examples: ['status', 'status --json'],
   },
-  async ({ values, instance, env }) => {
+  async ({ values, env }) => {
+    const instance = chooseInstance(env);
     const control = await tryConnect(instance.name);
     const now = await control?.status();
     control?.close();

@@ -1,5 +1,6 @@
+import { chooseInstance } from '../../local/instance.ts';
 import { defaultTokenRequest, fetchToken } from '../../local/token.ts';
-import { defineCommand } from './command.ts';
+import { defineCommand } from '../../src/commands/command.ts';
 
 export const token = defineCommand(
   'token',
@@ -15,7 +16,8 @@ export const token = defineCommand(
     },
     examples: ['token', 'token --scope "plans:read plans:admin" --org other.example'],
   },
-  async ({ values, instance, env }) => {
+  async ({ values, env }) => {
+    const instance = chooseInstance(env);
     console.log(await fetchToken(instance, env, values));
     return 0;
   },

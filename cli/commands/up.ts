@@ -3,7 +3,7 @@ import { CliError } from '../../local/cli-error.ts';
 import { toEndpoints } from '../../local/endpoints.ts';
 import { engineKinds } from '../../local/engines/engine-kind.ts';
 import { followLogs } from '../../local/follow.ts';
-import { type Environment, type Instance, openInstance, replicasVariable } from '../../local/instance.ts';
+import { chooseInstance, type Environment, type Instance, replicasVariable } from '../../local/instance.ts';
 import { onInterrupt, untilAborted } from '../../local/interrupt.ts';
 import { examplePath, runMainJob } from '../../local/main-job.ts';
 import type { PartEvent } from '../../local/part.ts';
@@ -12,9 +12,9 @@ import { program } from '../../local/program.ts';
 import { type Started, startInstance } from '../../local/start.ts';
 import { fetchToken } from '../../local/token.ts';
 import { printUpgrades } from '../../local/upgrade-progress.ts';
+import { defineCommand } from '../../src/commands/command.ts';
 import { Names } from '../../src/names.ts';
 import { exampleQuestion, hasOwnPlans, writeExamples } from '../examples.ts';
-import { defineCommand } from './command.ts';
 
 export const up = defineCommand(
   'up',
@@ -36,9 +36,9 @@ export const up = defineCommand(
     },
     examples: ['up', 'up --detach', 'up --engines packages', 'up --replicas'],
   },
-  async ({ values, instance: { name }, env: given }) => {
+  async ({ values, env: given }) => {
     const env = values.replicas ? { ...given, [replicasVariable]: '1' } : given;
-    const instance = openInstance(name, env);
+    const instance = chooseInstance(env);
     const wanted = values.engines ?? (instance.hasReplicas ? 'packages' : undefined);
     const engines = engineKinds.find((kind) => kind === wanted);
     if (engines !== wanted) throw new CliError(`--engines must be ${engineKinds.join(' or ')}.`);

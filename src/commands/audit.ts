@@ -1,4 +1,3 @@
-import { parseArgs } from 'node:util';
 import type { Engines } from '../engines.ts';
 import { Repair, untilRepaired } from '../maintenance/audit/audit-repair.ts';
 import { type AuditOptions, compare } from '../maintenance/audit/compare.ts';
@@ -8,57 +7,41 @@ import { withEngines } from '../roles/engines.ts';
 import { readHorizon } from '../store/indexing/audit.ts';
 import { forgetHistoryLoss } from '../store/indexing/index-loss.ts';
 import { AuditReport } from './audit-report.ts';
-import { exitCodes, type OneShot, UsageError } from './one-shot.ts';
+import { defineCommand, exitCodes, UsageError } from './command.ts';
+import { withStoreConfig } from './with-config.ts';
 
-const usage = `bun src/main.ts audit [--repair] [--history] [--json] [--all] [--index NAME]
-
-Compares the search index with Redis, document by document. Writes may continue meanwhile. See docs/operations.md.
-
-Options:
-  --repair      Repair the differences, wait until that is done, and compare again.
-  --history     Also report revisions that are missing from the history.
-  --json        Print one JSON object per line: the findings, then the summary.
-  --all         Print every finding, not only the first 1000.
-  --index NAME  Compare this index instead of the live one.
-  --help        Show this help.
-
-Exit codes: 0 no differences, 1 differences found, 2 invalid options, 3 an engine is unreachable, 130 interrupted.
-
-Examples:
-  bun src/main.ts audit
-  bun src/main.ts audit --repair --json`;
-
-/** The command `audit`: compares the search index with Redis. */
-export const audit: OneShot = {
-  usage,
-  async run(config, args, signal) {
-    const options = readOptions(args);
-    const report = new AuditReport(options);
-    try {
-      return await withEngines(config, (deps) => run(deps, options, report, signal));
-    } finally {
-      report.end();
-    }
-  },
-};
-
-type Options = ReturnType<typeof readOptions>;
-
-function readOptions(args: readonly string[]) {
-  const { values } = parseArgs({
-    args: [...args],
+export const audit = defineCommand(
+  'audit',
+  'compare Redis with the search index, document by document',
+  {
+    purpose:
+      'Compares the search index with Redis, document by document. Writes may continue meanwhile. See docs/operations.md.',
     options: {
-      all: { type: 'boolean', default: false },
-      history: { type: 'boolean', default: false },
-      index: { type: 'string' },
-      json: { type: 'boolean', default: false },
-      repair: { type: 'boolean', default: false },
+      repair: { text: 'Repair the differences, wait until that is done, and compare again.' },
+      history: { text: 'Also report revisions that are missing from the history.' },
+      json: { text: 'Print one JSON object per line: the findings, then the summary.' },
+      all: { text: 'Print every finding, not only the first 1,000.' },
+      index: { value: 'NAME', text: 'Compare this index instead of the live one.' },
     },
-  });
-  if (values.repair && values.index !== undefined) {
-    throw new UsageError('Only the live index can be repaired. Remove --index or --repair.');
-  }
-  return values;
+    exitCodes:
+      '0 no differences, 1 differences found, 2 invalid options, 3 an engine is unreachable, 130 interrupted.',
+    examples: ['audit', 'audit --repair --json'],
+  },
+  ({ values, env }) => {
+    if (values.repair && values.index !== undefined) {
+      throw new UsageError('Only the live index can be repaired. Remove --index or --repair.');
+    }
+    return withStoreConfig(env, (config, signal) => {
+      const report = new AuditReport(values);
+      return withEngines(config, (deps) => run(deps, values, report, signal)).finally(() => report.end());
+    });
+  },
+);
+
+interface Options {
+  readonly repair: boolean;
+  readonly history: boolean;
+  readonly index: string | undefined;
 }
 
 /** Compares an index. With `--repair`, repairs and compares again, as long as the differences decrease. */

@@ -1,4 +1,3 @@
-import { parseArgs } from 'node:util';
 import { withStore } from '../roles/engines.ts';
 import type { Store } from '../store/connection.ts';
 import {
@@ -10,61 +9,51 @@ import {
   redriveDeadLetters,
   type StoredDeadLetter,
 } from '../store/dead-letters.ts';
-import { exitCodes, type OneShot, UsageError } from './one-shot.ts';
+import { defineCommand, exitCodes, UsageError, type Values } from './command.ts';
+import { withStoreConfig } from './with-config.ts';
 
 const pageLetters = 500;
 
-const usage = `bun src/main.ts dead-letters list [--queue search|history] [--json]
-bun src/main.ts dead-letters show ID
-bun src/main.ts dead-letters redrive ID
-bun src/main.ts dead-letters redrive --all [--queue search|history]
-bun src/main.ts dead-letters drop ID
+const options = {
+  all: { text: 'Redrive every dead letter.' },
+  queue: { value: 'NAME', text: 'With list or redrive --all, only this queue: search or history.' },
+  json: { text: 'With list, print one JSON object per line.' },
+} as const;
 
-Lists, redrives or drops messages that failed after all retries. See docs/operations.md.
-
-Arguments:
-  list     List the dead letters, oldest first.
-  show     Print a dead letter and its message as JSON.
-  redrive  Write the plan of one dead letter, or of all, again.
-  drop     Delete a dead letter for good.
-
-Options:
-  --all         Redrive every dead letter.
-  --queue NAME  Only dead letters of this queue: search or history.
-  --json        Print one JSON object per line.
-  --help        Show this help.
-
-Exit codes: 0 success, 1 no such dead letter, 2 invalid options, 3 Redis is unreachable.
-
-Examples:
-  bun src/main.ts dead-letters list --queue search
-  bun src/main.ts dead-letters redrive 2c26b46b68ffc68ff99b453c1d304134
-  bun src/main.ts dead-letters redrive --all`;
-
-/** The command `dead-letters`: the API's operations on dead letters, for operators without a token. */
-export const deadLetters: OneShot = {
-  usage,
-  async run(config, args) {
-    const work = readWork(args);
-    return (await withStore(config, work)) ? exitCodes.success : exitCodes.failure;
+/** The API's operations on dead letters, for operators without a token. */
+export const deadLetters = defineCommand(
+  'dead-letters',
+  'list, redrive or drop messages that could not be processed',
+  {
+    purpose: 'Lists, redrives or drops messages that failed after all retries. See docs/operations.md.',
+    usage: 'list|show ID|redrive ID|redrive --all|drop ID',
+    operands: [
+      ['list', 'List the dead letters, oldest first.'],
+      ['show', 'Print a dead letter and its message as JSON.'],
+      ['redrive', 'Write the plan of one dead letter, or of all, again.'],
+      ['drop', 'Delete a dead letter for good.'],
+    ],
+    options,
+    exitCodes: '0 success, 1 no such dead letter, 2 invalid options, 3 Redis is unreachable.',
+    examples: [
+      'dead-letters list --queue search',
+      'dead-letters redrive 2c26b46b68ffc68ff99b453c1d304134',
+      'dead-letters redrive --all',
+    ],
   },
-};
+  ({ values, operands, env }) => {
+    const work = readWork(operands, values);
+    return withStoreConfig(env, async (config) =>
+      (await withStore(config, work)) ? exitCodes.success : exitCodes.failure,
+    );
+  },
+);
 
 /** The action of the command. Returns false if there is no such dead letter. */
 type Work = (store: Store) => Promise<boolean>;
 
-function readWork(args: readonly string[]): Work {
-  const { values, positionals } = parseArgs({
-    args: [...args],
-    allowPositionals: true,
-    options: {
-      all: { type: 'boolean', default: false },
-      json: { type: 'boolean', default: false },
-      queue: { type: 'string' },
-    },
-  });
-  const [command = '', id, ...more] = positionals;
-  const { all, json, queue } = values;
+function readWork(operands: readonly string[], { all, json, queue }: Values<typeof options>): Work {
+  const [command = '', id, ...more] = operands;
   if (more.length > 0) throw new UsageError(`Give one id only. Unexpected: ${more.join(' ')}.`);
   if (queue !== undefined && !letterQueues.some((name) => name === queue)) {
     throw new UsageError(`Unknown queue: ${queue}. Use ${letterQueues.join(' or ')}.`);

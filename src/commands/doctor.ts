@@ -1,4 +1,3 @@
-import { parseArgs } from 'node:util';
 import type { Config } from '../config.ts';
 import { openSearch } from '../es/client.ts';
 import { toReason } from '../lib/error-reason.ts';
@@ -12,79 +11,73 @@ import { checkKernel } from '../maintenance/doctor/kernel.ts';
 import { Names } from '../names.ts';
 import { openAuthentication } from '../roles/authentication.ts';
 import { closeStore, openStore, untilReady } from '../store/connection.ts';
-import { exitCodes, type OneShot } from './one-shot.ts';
+import { defineCommand, exitCodes, type Values } from './command.ts';
+import { withConfig } from './with-config.ts';
 
 const connectMs = 5_000;
 const searchTimeoutMs = 10_000;
 
-const usage = `bun src/main.ts doctor [--rabbitmq-management URL] [--token TOKEN] [--json]
-
-Checks the settings of Planbase, of its engines and of the token issuer as production needs them, and changes nothing.
-Each finding says what is wrong, what it risks, and how to fix it. Kernel settings are checked for engines on this
-machine. See docs/production.md.
-
-Options:
-  --rabbitmq-management URL  Also check nodes and queues, with the management API: http://USER:PASSWORD@HOST:15672
-  --token TOKEN              Also check what the API would accept of this access token.
-  --json                     Print one JSON object per finding. One with "note" instead of "fix" needs no action.
-  --help                     Show this help.
-
-Exit codes: 0 nothing to do, 1 something needs action, 2 invalid options or settings.
-
-Examples:
-  bun src/main.ts doctor
-  bun src/main.ts doctor --json`;
-
 const logger = createLogger('doctor', 'silent');
 
-/** The command `doctor`. */
-export const doctor: OneShot = {
-  usage,
-  needsAllSettings: true,
-  async run(config: Config, args) {
-    const { values } = parseArgs({
-      args: [...args],
-      options: {
-        json: { type: 'boolean', default: false },
-        'rabbitmq-management': { type: 'string' },
-        token: { type: 'string' },
-      },
-    });
-    const { json, token, 'rabbitmq-management': management } = values;
-    const { authIssuer, authIssuers, redisUrl, rabbitmqUrl, elasticsearchUrls } = config;
-    const issuers = [...new Set([authIssuer, ...authIssuers.map(({ issuer }) => issuer)])];
-    // The issuer of `./dev up` has no TLS.
-    const isProduction = authIssuer.startsWith('https:');
-    const found = await Promise.all([
-      orUnreachable('redis', 'REDIS_URL', withRedis(config)),
-      orUnreachable('rabbitmq', 'RABBITMQ_URL', checkRabbitmq(rabbitmqUrl)),
-      ...(management === undefined
-        ? []
-        : [orUnreachable('rabbitmq', '--rabbitmq-management', checkQueues(management, config))]),
-      orUnreachable('elasticsearch', 'ELASTICSEARCH_URLS', withElasticsearch(config)),
-      checkKernel({
-        redis: [redisUrl],
-        elasticsearch: elasticsearchUrls,
-        planbase: ['http://localhost'],
-      }).map((finding) => (isProduction ? finding : toNote(finding))),
-      ...issuers.map(checkIssuer),
-      ...(token === undefined
-        ? []
-        : [
-            orUnreachable(
-              'issuer',
-              'AUTH_ISSUER',
-              checkToken(openAuthentication(config, logger, async () => token).authenticate, token),
-            ),
-          ]),
-    ]);
-    const findings = found.flat();
-    for (const finding of findings) console.log(json ? JSON.stringify(finding) : toText(finding));
-    const count = findings.filter((finding) => 'fix' in finding).length;
-    if (!json) console.log(count === 0 ? 'Nothing needs action.' : `Findings: ${count}.`);
-    return count === 0 ? exitCodes.success : exitCodes.failure;
+const options = {
+  'rabbitmq-management': {
+    value: 'URL',
+    text: 'Also check nodes and queues, with the management API: http://USER:PASSWORD@HOST:15672',
   },
-};
+  token: { value: 'TOKEN', text: 'Also check what the API would accept of this access token.' },
+  json: { text: 'Print one JSON object per finding. One with "note" instead of "fix" needs no action.' },
+} as const;
+
+export const doctor = defineCommand(
+  'doctor',
+  'check the settings of Planbase and its engines',
+  {
+    purpose:
+      'Checks the settings of Planbase, its engines and the identity provider as production needs them, and changes ' +
+      'nothing. Each finding says what is wrong, what it risks, and how to fix it. Kernel settings are checked for ' +
+      'engines on this machine. See docs/production.md.',
+    options,
+    exitCodes: '0 nothing to do, 1 something needs action, 2 invalid options or settings.',
+    examples: ['doctor', 'doctor --json'],
+  },
+  ({ values, env }) => withConfig(env, (config) => checkAll(config, values)),
+);
+
+async function checkAll(config: Config, values: Values<typeof options>): Promise<number> {
+  const { json, token, 'rabbitmq-management': management } = values;
+  const { authIssuer, authIssuers, redisUrl, rabbitmqUrl, elasticsearchUrls } = config;
+  const issuers = [...new Set([authIssuer, ...authIssuers.map(({ issuer }) => issuer)])];
+  // The issuer of `./dev up` has no TLS.
+  const isProduction = authIssuer.startsWith('https:');
+  const found = await Promise.all([
+    orUnreachable('redis', 'REDIS_URL', withRedis(config)),
+    orUnreachable('rabbitmq', 'RABBITMQ_URL', checkRabbitmq(rabbitmqUrl)),
+    ...(management === undefined
+      ? []
+      : [orUnreachable('rabbitmq', '--rabbitmq-management', checkQueues(management, config))]),
+    orUnreachable('elasticsearch', 'ELASTICSEARCH_URLS', withElasticsearch(config)),
+    checkKernel({
+      redis: [redisUrl],
+      elasticsearch: elasticsearchUrls,
+      planbase: ['http://localhost'],
+    }).map((finding) => (isProduction ? finding : toNote(finding))),
+    ...issuers.map(checkIssuer),
+    ...(token === undefined
+      ? []
+      : [
+          orUnreachable(
+            'issuer',
+            'AUTH_ISSUER',
+            checkToken(openAuthentication(config, logger, async () => token).authenticate, token),
+          ),
+        ]),
+  ]);
+  const findings = found.flat();
+  for (const finding of findings) console.log(json ? JSON.stringify(finding) : toText(finding));
+  const count = findings.filter((finding) => 'fix' in finding).length;
+  if (!json) console.log(count === 0 ? 'Nothing needs action.' : `Findings: ${count}.`);
+  return count === 0 ? exitCodes.success : exitCodes.failure;
+}
 
 const toNote = ({ part, problem, fix }: Finding): Note => ({
   part,

@@ -1,4 +1,3 @@
-import { parseArgs } from 'node:util';
 import { mappingHash } from '../es/generation.ts';
 import { describe } from '../handlers/operations/rebuilds.ts';
 import { withStore } from '../roles/engines.ts';
@@ -13,28 +12,13 @@ import {
   requestRebuild,
   toState,
 } from '../store/indexing/rebuild.ts';
-import { exitCodes, type OneShot } from './one-shot.ts';
+import { defineCommand, exitCodes } from './command.ts';
 import { ProgressBar } from './progress-bar.ts';
+import { withStoreConfig } from './with-config.ts';
 
 const pollMs = 500;
 /** If a rebuild has not begun by then, its consumer is probably not running. */
 const beginsWithinMs = 10_000;
-
-const usage = `bun src/main.ts rebuild [--abandon] [--json]
-
-Rebuilds the search index with the mapping of this version and shows the progress. The search consumers do the work.
-If a rebuild is already running, shows its progress. Ctrl-C stops the display, not the rebuild.
-
-Options:
-  --abandon  Cancel the running rebuild and keep the current index.
-  --json     Print the result as JSON at the end.
-  --help     Show this help.
-
-Exit codes: 0 success, 1 the rebuild failed, 2 invalid options, 3 an engine is unreachable, 130 interrupted.
-
-Examples:
-  bun src/main.ts rebuild
-  bun src/main.ts rebuild --abandon`;
 
 const labels: Readonly<Record<RebuildState, string>> = {
   wanted: 'waiting for a search consumer of this version',
@@ -51,30 +35,40 @@ const verbs: Readonly<Record<RebuildOutcome, string>> = {
   abandoned: 'was abandoned',
 };
 
-/** The command `rebuild`: requests or abandons a rebuild of the search index, and shows its progress. */
-export const rebuild: OneShot = {
-  usage,
-  async run(config, args, signal) {
-    const options = {
-      abandon: { type: 'boolean', default: false },
-      json: { type: 'boolean', default: false },
-    } as const;
-    const { abandon, json } = parseArgs({ args: [...args], options }).values;
-    return withStore(config, async (store) => {
-      const bar = new ProgressBar();
-      try {
-        const id = await (abandon ? end : begin)(store, bar);
-        if (id === undefined) return exitCodes.failure;
-        const ended = await follow(store, id, bar, signal);
-        if (ended === undefined) return exitCodes.interrupted;
-        printResult(ended, json);
-        return ended.outcome === (abandon ? 'abandoned' : 'finished') ? exitCodes.success : exitCodes.failure;
-      } finally {
-        bar.end();
-      }
-    });
+export const rebuild = defineCommand(
+  'rebuild',
+  'rebuild the search index without downtime',
+  {
+    purpose:
+      'Rebuilds the search index with the mapping of this version and shows the progress. The search consumers do ' +
+      'the work. If a rebuild is already running, shows its progress. Ctrl-C stops the display, not the rebuild.',
+    options: {
+      abandon: { text: 'Cancel the running rebuild and keep the current index.' },
+      json: { text: 'Print the result as JSON at the end.' },
+    },
+    exitCodes:
+      '0 success, 1 the rebuild failed, 2 invalid options, 3 an engine is unreachable, 130 interrupted.',
+    examples: ['rebuild', 'rebuild --abandon'],
   },
-};
+  ({ values: { abandon, json }, env }) =>
+    withStoreConfig(env, (config, signal) =>
+      withStore(config, async (store) => {
+        const bar = new ProgressBar();
+        try {
+          const id = await (abandon ? end : begin)(store, bar);
+          if (id === undefined) return exitCodes.failure;
+          const ended = await follow(store, id, bar, signal);
+          if (ended === undefined) return exitCodes.interrupted;
+          printResult(ended, json);
+          return ended.outcome === (abandon ? 'abandoned' : 'finished')
+            ? exitCodes.success
+            : exitCodes.failure;
+        } finally {
+          bar.end();
+        }
+      }),
+    ),
+);
 
 /** Returns the id of the rebuild to follow; undefined if another version's rebuild runs. */
 async function begin(store: Store, bar: ProgressBar): Promise<string | undefined> {

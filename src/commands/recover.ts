@@ -1,41 +1,36 @@
-import { parseArgs } from 'node:util';
 import type { Engines } from '../engines.ts';
 import { findLost, type Lost, writeBack } from '../maintenance/backup/recover.ts';
 import { withEngines } from '../roles/engines.ts';
 import { orFault } from './backup.ts';
-import { exitCodes, type OneShot } from './one-shot.ts';
+import { defineCommand, exitCodes } from './command.ts';
+import { withStoreConfig } from './with-config.ts';
 
-const usage = `bun src/main.ts recover [--write]
-
-Finds plans whose newest revision is in the history, but not in the store: writes after the backup from which the store
-was restored, or all plans if Redis has lost its data. With --write, writes them again. Run it while the processes of
-Planbase are running. See docs/backup.md.
-
-Options:
-  --write  Write the lost revisions. Without it, the command only lists them.
-  --help   Show this help.
-
-Exit codes: 0 nothing is lost, or all of it was written; 1 there are lost plans; 2 invalid options; 3 an engine is
-unreachable; 130 interrupted.
-
-Examples:
-  bun src/main.ts recover
-  bun src/main.ts recover --write`;
-
-/** The command `recover`: finds writes that Redis has lost, and repeats them. */
-export const recover: OneShot = {
-  usage,
-  run(config, args, signal) {
-    const options = { write: { type: 'boolean', default: false } } as const;
-    const { write } = parseArgs({ args: [...args], options }).values;
-    return orFault(() =>
-      withEngines(config, (engines) => {
-        engines.store.streamBytes = config.streamBytes;
-        return (write ? repeat : list)(engines, signal);
-      }),
-    );
+export const recover = defineCommand(
+  'recover',
+  'find plans that only the history still has, and write them again',
+  {
+    purpose:
+      'Finds plans whose newest revision is in the history, but not in the store: writes after the backup from which ' +
+      'the store was restored, or all plans if Redis has lost its data. With --write, writes them again. Run it ' +
+      'while the Planbase processes are running. See docs/backup.md.',
+    options: {
+      write: { text: 'Write the lost revisions. Without it, the command only lists them.' },
+    },
+    exitCodes:
+      '0 nothing is lost, or all of it was written; 1 there are lost plans; 2 invalid options; 3 an engine is ' +
+      'unreachable; 130 interrupted.',
+    examples: ['recover', 'recover --write'],
   },
-};
+  ({ values, env }) =>
+    withStoreConfig(env, (config, signal) =>
+      orFault(() =>
+        withEngines(config, (engines) => {
+          engines.store.streamBytes = config.streamBytes;
+          return (values.write ? repeat : list)(engines, signal);
+        }),
+      ),
+    ),
+);
 
 /** Writes all lost revisions again. Returns the exit code. */
 async function repeat(engines: Engines, signal: AbortSignal): Promise<number> {

@@ -1,59 +1,53 @@
 import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { parseArgs } from 'node:util';
 import type { Config } from '../config.ts';
-import { exitCodes, type OneShot, UsageError } from './one-shot.ts';
+import { defineCommand, exitCodes, UsageError } from './command.ts';
+import { withConfig } from './with-config.ts';
 
 const settingsFile = '/etc/planbase.env';
 const maxCopies = 9;
 
-const usage = `bun src/main.ts units DIR [--settings FILE]
-
-Writes systemd units for the processes of this installation to a folder, usually /etc/systemd/system. Each role has a
-template, so planbase-relay@1 and planbase-relay@2 are two relays. Up to ${maxCopies} copies of a role have ports of their own.
-See docs/production.md.
-
-Arguments:
-  DIR  The folder. Existing units are replaced.
-
-Options:
-  --settings FILE  The file with the settings, which the units read. Default: ${settingsFile}.
-  --help           Show this help.
-
-Exit codes: 0 success, 2 invalid options or settings, 3 the folder cannot be written.
-
-Example:
-  bun --env-file=${settingsFile} src/main.ts units /etc/systemd/system`;
-
-/** The command `units`. */
-export const units: OneShot = {
-  usage,
-  needsAllSettings: true,
-  async run(config: Config, args) {
-    const { values, positionals } = parseArgs({
-      args: [...args],
-      allowPositionals: true,
-      options: { settings: { type: 'string', default: settingsFile } },
-    });
-    const [folder, ...more] = positionals;
+export const units = defineCommand(
+  'units',
+  'write systemd units for the processes',
+  {
+    purpose:
+      'Writes systemd units for the processes of this installation to a folder, usually /etc/systemd/system. Each ' +
+      'role has a template, so planbase-relay@1 and planbase-relay@2 are two relays. Up to ' +
+      `${maxCopies} copies of a role have ports of their own. See docs/production.md.`,
+    operands: [['DIR', 'The folder. Existing units are replaced.']],
+    options: {
+      settings: {
+        value: 'FILE',
+        default: settingsFile,
+        text: 'The file with the settings, which the units read.',
+      },
+    },
+    exitCodes: '0 success, 2 invalid options or settings, 3 the folder cannot be written.',
+    examples: ['units /etc/systemd/system'],
+  },
+  ({ values, operands: [folder, ...more], env }) => {
     if (folder === undefined || more.length > 0) throw new UsageError('Give one folder.');
     // Units need an absolute path.
-    const settings = resolve(values.settings);
-    const files = makeUnits(config, settings);
-    if (!existsSync(settings))
-      console.error(`Warning: ${settings} does not exist. Create it before you start the units.`);
-    await mkdir(folder, { recursive: true });
-    for (const [name, text] of files) await writeFile(join(folder, name), text);
-    console.log(`${[...files.keys()].map((name) => join(folder, name)).join('\n')}
+    return withConfig(env, (config) => writeUnits(config, folder, resolve(values.settings)));
+  },
+);
+
+async function writeUnits(config: Config, folder: string, settings: string): Promise<number> {
+  const files = makeUnits(config, settings);
+  if (!existsSync(settings))
+    console.error(`Warning: ${settings} does not exist. Create it before you start the units.`);
+  await mkdir(folder, { recursive: true });
+  for (const [name, text] of files) await writeFile(join(folder, name), text);
+  console.log(`${[...files.keys()].map((name) => join(folder, name)).join('\n')}
 
 To start two processes of each role, now and after each reboot:
   systemctl daemon-reload
   systemctl enable --now planbase.target planbase-{${roles.map(({ name }) => name).join(',')}}@{1,2}
 The second command waits until all of them are ready. If it takes long, see why: journalctl -u 'planbase-*'`);
-    return exitCodes.success;
-  },
-};
+  return exitCodes.success;
+}
 
 /** Each role with the variable of its health port. The ports of a role have the same tens, from those of `HEALTH_PORT`. */
 const roles = [

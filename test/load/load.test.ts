@@ -10,7 +10,7 @@ const folder = makeFolder();
 const report = join(folder, 'report.html');
 
 function startLoad(...args: readonly string[]) {
-  return Bun.spawn([process.execPath, 'cli/main.ts', 'load', ...args, '--report', report], {
+  return Bun.spawn([process.execPath, 'workshop/main.ts', 'load', ...args, '--report', report], {
     env: { ...process.env, PLANBASE_INSTANCE: instance.name },
     stdio: ['ignore', 'pipe', 'pipe'],
   });

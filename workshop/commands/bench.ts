@@ -1,12 +1,12 @@
 import { benches, earlierNames } from '../../bench/all.ts';
 import type { Bench } from '../../bench/bench.ts';
-import { defineCommand } from '../../cli/commands/command.ts';
 import { CliError } from '../../local/cli-error.ts';
 import { toEndpoints } from '../../local/endpoints.ts';
 import { type Environment, type Instance, openInstance, replicasVariable } from '../../local/instance.ts';
 import { onInterrupt, unlessAborted } from '../../local/interrupt.ts';
 import { seconds } from '../../local/print.ts';
 import { fetchToken } from '../../local/token.ts';
+import { defineCommand } from '../../src/commands/command.ts';
 import { withOwnInstance } from '../own-instance.ts';
 
 export const bench = defineCommand(

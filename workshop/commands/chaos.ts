@@ -1,6 +1,5 @@
 import { randomInt } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
-import { defineCommand } from '../../cli/commands/command.ts';
 import { userPath } from '../../cli/user-path.ts';
 import { CliError } from '../../local/cli-error.ts';
 import { tryConnect } from '../../local/control.ts';
@@ -12,6 +11,7 @@ import { type Print, seconds } from '../../local/print.ts';
 import { withRoleVariables } from '../../local/role-variables.ts';
 import { startInstance } from '../../local/start.ts';
 import { stopInstance } from '../../local/stop.ts';
+import { defineCommand } from '../../src/commands/command.ts';
 import { openNetwork } from '../chaos/network.ts';
 import { isClean, reportText, scheduleTable } from '../chaos/report.ts';
 import { runChaos } from '../chaos/run.ts';

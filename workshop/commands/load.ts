@@ -1,10 +1,11 @@
 import { join } from 'node:path';
-import { defineCommand } from '../../cli/commands/command.ts';
 import { userPath } from '../../cli/user-path.ts';
 import { CliError } from '../../local/cli-error.ts';
 import { toEndpoints } from '../../local/endpoints.ts';
+import { chooseInstance } from '../../local/instance.ts';
 import { onInterrupt } from '../../local/interrupt.ts';
 import { defaultTokenRequest, fetchToken } from '../../local/token.ts';
+import { defineCommand } from '../../src/commands/command.ts';
 import { runLoad } from '../load/run.ts';
 import { reportFolder } from '../reports.ts';
 
@@ -39,7 +40,8 @@ export const load = defineCommand(
       'load spike --rate 200 --report spike.html',
     ],
   },
-  async ({ values, operands, instance, env }) => {
+  async ({ values, operands, env }) => {
+    const instance = chooseInstance(env);
     const [script] = operands;
     if (script === undefined || operands.length > 1) throw new CliError('Give one load script.');
     const { duration, org, plans, rate, token, url, vus } = values;

@@ -1,9 +1,11 @@
 import { join } from 'node:path';
-import { type Command, describeCommand } from '../../cli/commands/command.ts';
+import type { Command } from '../../src/commands/command.ts';
 
 /** Passes its options to model/main.ts, which runs in a separate process. */
 export const model: Command = {
-  ...describeCommand('model', 'check the model of the write protocol', {
+  name: 'model',
+  summary: 'check the model of the write protocol',
+  content: {
     purpose:
       'Checks every interleaving of the write protocol in small scenarios, and prints the shortest trace to an error, ' +
       'if any. Without options, checks all scenarios. See docs/model.md.',
@@ -18,7 +20,7 @@ export const model: Command = {
     },
     exitCodes: '1 if the protocol fails, 2 for invalid options.',
     examples: ['model --list', 'model --scenario rebuild --commits 3', 'model --without epochAtMark'],
-  }),
+  },
   async run(args) {
     const program = join(import.meta.dir, '../../model/main.ts');
     const child = Bun.spawn([process.execPath, program, ...args], {

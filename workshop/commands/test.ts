@@ -1,7 +1,7 @@
-import { defineCommand } from '../../cli/commands/command.ts';
 import { CliError } from '../../local/cli-error.ts';
 import { nodeCountVariable, openInstance } from '../../local/instance.ts';
 import { onInterrupt } from '../../local/interrupt.ts';
+import { defineCommand } from '../../src/commands/command.ts';
 import { type Chosen, chooseSuites, hasLong } from '../suites/choose.ts';
 import { runLanes, skipped } from '../suites/run-lanes.ts';
 import { summarise } from '../suites/summary.ts';

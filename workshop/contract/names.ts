@@ -1,5 +1,7 @@
-import { describeCommands } from '../../cli/commands/describe.ts';
+import { toDescription } from '../../src/commands/help.ts';
+import { loadAll } from '../../src/commands/program.ts';
 import { settings } from '../../src/config/settings.ts';
+import { devCommands } from '../commands/all.ts';
 
 /*
  * `bun workshop/contract/names.ts` prints the names of this version as JSON, for contracts/released.
@@ -15,10 +17,9 @@ export interface Names {
 
 /** Returns the names of this version. */
 export async function listNames(): Promise<Names> {
-  const commands = (await describeCommands()).flatMap(({ name, options }) => [
-    name,
-    ...options.map((option) => `${name} --${option}`),
-  ]);
+  const commands = (await loadAll(devCommands))
+    .map(toDescription)
+    .flatMap(({ name, options }) => [name, ...options.map((option) => `${name} --${option}`)]);
   const metrics = new Set<string>();
   const root = new URL('../../', import.meta.url).pathname;
   for (const file of new Bun.Glob('src/**/*.ts').scanSync({ cwd: root })) {

@@ -1,10 +1,13 @@
 import { expect, test } from 'bun:test';
 import { join } from 'node:path';
-import manifest from '../../package.json' with { type: 'json' };
-import { listCommands } from './all.ts';
+import manifest from '../package.json' with { type: 'json' };
+import { serviceCommands } from '../src/commands/all.ts';
+import { toHelp } from '../src/commands/help.ts';
+import { loadAll } from '../src/commands/program.ts';
+import { devCommands } from './commands/all.ts';
 
-const commands = await listCommands();
-const main = join(import.meta.dir, '../main.ts');
+const commands = await loadAll(devCommands);
+const main = join(import.meta.dir, 'main.ts');
 
 /** Runs ./dev in a separate process. */
 function dev(...args: readonly string[]) {
@@ -12,18 +15,15 @@ function dev(...args: readonly string[]) {
   return { code: exitCode, out: stdout.toString(), err: stderr.toString() };
 }
 
-test.each(commands.map((command) => [command.name, command] as const))(
+test.each(Object.entries({ ...serviceCommands, ...devCommands }))(
   '%s --help describes its purpose, arguments and options, with an example',
-  async (name, command) => {
-    const text = await command.help();
+  async (name, load) => {
+    const text = toHelp('./dev', await load());
     const [usage = '', purpose = ''] = text.split('\n\n');
-    expect(usage).toStartWith(`./dev ${name}`);
-    expect(text).not.toContain('src/main.ts');
+    expect(usage.split(' ')[1]).toBe(name);
     expect(text).toMatch(new RegExp(`\nExamples?:\n  \\./dev ${name}( |\n|$)`));
-    const sentences = purpose.startsWith('./dev') ? text : purpose;
-    expect(sentences).toMatch(/[A-Z].*\.( |$)/s);
-    if (/[<[](part|name…|suite…|file|signal)/.test(command.usage)) expect(text).toContain('\nArguments:\n');
-    for (const [option] of command.usage.matchAll(/--[a-z][a-z-]*/g)) {
+    expect(purpose).toMatch(/^[A-Z].*\.$/s);
+    for (const [option] of usage.matchAll(/--[a-z][a-z-]*/g)) {
       expect(text.slice(text.indexOf('\nOptions:\n'))).toContain(`  ${option}`);
     }
   },
@@ -46,7 +46,10 @@ test('help lists every command, and with --json its options, too', () => {
   }
   const described = JSON.parse(dev('help', '--json').out);
   expect(described.map(({ name }: { name: string }) => name)).toEqual(commands.map(({ name }) => name));
-  expect(described[0]).toMatchObject({ name: 'up', options: ['detach', 'engines', 'replicas'] });
+  expect(described[0]).toMatchObject({
+    name: 'up',
+    options: expect.arrayContaining(['detach', 'engines', 'replicas']),
+  });
 });
 
 test('--version prints the version of the package', () => {

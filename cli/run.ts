@@ -1,0 +1,32 @@
+import { CliError } from '../local/cli-error.ts';
+import { Interrupted } from '../local/interrupt.ts';
+import { isCheckout, isProduction, program } from '../local/program.ts';
+import { type Commands, exitCodes } from '../src/commands/command.ts';
+import { runProgram } from '../src/commands/program.ts';
+
+/** Runs the command that the arguments of this process name, and exits. */
+export async function runCli(commands: Commands): Promise<never> {
+  // The engines' user must be able to read the files of an instance, whatever the umask of the shell.
+  if (!isProduction) process.umask(0o022);
+  try {
+    const note = describeEnvironment();
+    process.exit(await runProgram({ name: program, commands, note }, process.argv.slice(2), process.env));
+  } catch (error) {
+    console.error(formatError(error));
+    process.exit(error instanceof Interrupted ? exitCodes.interrupted : exitCodes.failure);
+  }
+}
+
+function describeEnvironment(): string {
+  if (isProduction)
+    return 'Environment: the settings in docs/settings.md, and API_URL if the API is on another machine.';
+  const note = `Environment: set REDIS_URL, RABBITMQ_URL, ELASTICSEARCH_URLS or AUTH_ISSUER to use existing engines instead of
+starting them. PLANBASE_PORT_BASE moves all ports.`;
+  return isCheckout ? `${note} PLANBASE_INSTANCE=test selects the instance of a test run.` : note;
+}
+
+/** Formats an error, without a stack if the user can fix it. */
+function formatError(error: unknown): string {
+  if (error instanceof CliError || error instanceof Interrupted) return error.message;
+  return error instanceof Error ? (error.stack ?? error.message) : String(error);
+}

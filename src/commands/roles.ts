@@ -1,0 +1,77 @@
+import { type Config, type Environment, listWarnings, readConfig } from '../config.ts';
+import { toReason } from '../lib/error-reason.ts';
+import { setFailpoint } from '../lib/failpoint.ts';
+import { createLogger, type Logger } from '../lib/log.ts';
+import { Metrics } from '../metrics/metrics.ts';
+import { measureProcess } from '../metrics/process.ts';
+import { type Command, exitCodes } from './command.ts';
+
+/** Only the role that runs is loaded: the libraries of the others would take 10 to 15 MiB of memory. */
+type LoadRole = () => Promise<
+  (config: Config, observers: { logger: Logger; metrics: Metrics }, signal: AbortSignal) => Promise<void>
+>;
+
+/** Time to finish the work in flight after SIGTERM, so that the process ends within 10 s. */
+const drainMs = 9_000;
+
+export const api = defineRole('api', 'answer requests', async () => (await import('../roles/api.ts')).runApi);
+
+export const relay = defineRole(
+  'relay',
+  'announce changes to the consumers',
+  async () => (await import('../roles/relay.ts')).runRelay,
+);
+
+export const searchConsumer = defineRole(
+  'search-consumer',
+  'write plans to the search index',
+  async () => (await import('../roles/search-consumer.ts')).runSearchConsumer,
+);
+
+export const historyConsumer = defineRole(
+  'history-consumer',
+  'write revisions to the history',
+  async () => (await import('../roles/history-consumer.ts')).runHistoryConsumer,
+);
+
+/** Roles ignore their arguments, so that a unit or a container that passes one still starts. */
+function defineRole(name: string, summary: string, load: LoadRole): Command {
+  const purpose = `Starts a process to ${summary}, which runs until it is stopped. See docs/settings.md.`;
+  return { name, summary, content: { purpose, examples: [name] }, run: (_, env) => runRole(name, load, env) };
+}
+
+async function runRole(role: string, load: LoadRole, env: Environment): Promise<number> {
+  try {
+    const config = readConfig(env);
+    const logger = createLogger(role, config.logLevel);
+    for (const warning of listWarnings(config, env)) logger.warn({ warning }, 'check settings');
+    if (config.failpoint !== undefined) setFailpoint(config.failpoint);
+    const metrics = new Metrics();
+    measureProcess(metrics, role);
+    const stop = new AbortController();
+    for (const signal of ['SIGTERM', 'SIGINT'] as const) {
+      process.on(signal, () => {
+        logger.info({ signal }, 'stopping');
+        stop.abort();
+        setTimeout(() => {
+          logger.warn('drain timed out, unfinished work will be retried');
+          process.exit(0);
+        }, drainMs).unref();
+      });
+    }
+    const endTraces =
+      config.otlpEndpoint === undefined
+        ? undefined
+        : (await import('../tracing/otlp.ts')).exportTraces(role, config, metrics);
+    const run = await load();
+    await run(config, { logger, metrics }, stop.signal);
+    await endTraces?.();
+    logger.info('stopped');
+    return exitCodes.success;
+  } catch (error) {
+    const isPortTaken = error instanceof Error && 'code' in error && error.code === 'EADDRINUSE';
+    const setting = role === 'api' ? 'API_PORT and API_HEALTH_PORT' : 'HEALTH_PORT';
+    console.error(`${toReason(error)}${isPortTaken ? ` To choose another, set ${setting}.` : ''}`);
+    return exitCodes.failure;
+  }
+}
