@@ -35,7 +35,9 @@ export const importPlans = defineCommand(
       out: { value: 'FILE', text: 'Only write the plans to this file, one per line (NDJSON).' },
       'dry-run': { text: 'Only print which plans --replace would create and change, and what differs.' },
       overwrite: { text: 'With --replace and a table, also change plans that somebody else has changed.' },
-      'remove-missing': { text: 'With --replace and a table, remove services that it lacks from its plans.' },
+      'remove-missing': {
+        text: 'With --replace and a table, remove services and rates that it lacks from its plans.',
+      },
       strict: { text: 'Import nothing if a cell of a table cannot be read.' },
       'plan-in-every-row': { text: 'Refuse a table with rows that do not name their plan.' },
       ...apiOptions,

@@ -426,6 +426,17 @@ test('a stored plan is not replaced by one with an unreadable cell, or that has 
   expect(stored()).toHaveLength(1);
 });
 
+test('a rate table changes only the rates that it mentions', async () => {
+  await run(table);
+  await run('plan,planYear,ratingArea,counties,age 0,age 21\nP,2026,1,48201,300,400', '--replace');
+  const { code, output } = await run('plan,planYear,ratingArea,age 0\nP,2026,1,305', '--replace');
+  expect([code, output]).toEqual([
+    1,
+    expect.stringContaining('keeps what the file lacks: rating area 1 (age 21)'),
+  ]);
+  expect(bodies()[0].premiums).toEqual([{ ratingArea: 1, counties: ['48201'], prices: { 0: 305, 21: 400 } }]);
+});
+
 test('says which premiums belong to no plan', async () => {
   const premiums = 'plan,planYear,ratingArea,age 0\nP,2026,1,300';
   for (const options of [[], ['--replace'], ['--dry-run']]) {

@@ -1,6 +1,7 @@
 import { toObjectId } from '../plan/id.ts';
 import { findCopayAfter, mergePlans } from '../plan/merge.ts';
-import type { Plan } from '../plan/types.ts';
+import { mergeRates } from '../plan/merge-rates.ts';
+import type { Plan, Premium } from '../plan/types.ts';
 import { Row, type TableRow, type UnreadableCell } from './sheets/row.ts';
 import { allColumns } from './table/columns.ts';
 import { readRevision, toFormerRows } from './table/plan-rows.ts';
@@ -13,7 +14,7 @@ interface Conversion {
   readonly plan: Plan | undefined;
   /** Cells that could not be used. */
   readonly cells: readonly UnreadableCell[];
-  /** Names of the stored plan's benefits that the file lacks. */
+  /** Names of the stored plan's benefits and rates that the file lacks. */
   readonly missing: readonly string[];
 }
 
@@ -42,6 +43,17 @@ export function statePlan(
   org: string,
   found: readonly UnreadableCell[] = [],
   premiums?: Plan['premiums'],
+): StatedPlan {
+  const stated = stateRows(rows, org, found, premiums);
+  return premiums === undefined ? stated : withRateRows(stated, premiums);
+}
+
+/** States a plan whose premiums, if it has any, replace all stored ones. */
+function stateRows(
+  rows: readonly TableRow[],
+  org: string,
+  found: readonly UnreadableCell[],
+  premiums: Plan['premiums'],
 ): StatedPlan {
   const damaged: UnreadableCell[] = [];
   const row = new Row(rows, (cell) => damaged.push(cell));
@@ -98,7 +110,7 @@ export function stateWholePlan(found: {
     objectId: toObjectId(org, id, planYear),
     convert(stored, removesMissing) {
       if (plan === undefined || stored === undefined) return { plan, cells, missing: [] };
-      const stated = statePlan(toFormerRows(plan, allColumns), org, cells, plan.premiums);
+      const stated = stateRows(toFormerRows(plan, allColumns), org, cells, plan.premiums);
       return hasBenefits
         ? stated.convert(stored, removesMissing)
         : { ...stated.convert(stored), missing: [] };
@@ -106,16 +118,32 @@ export function stateWholePlan(found: {
   };
 }
 
-/** States only the premiums of a plan, which must be stored already. */
-export function statePremiums(
-  objectId: string,
-  { id, planYear, revision, premiums, cells }: TablePremiums,
-): StatedPlan {
+/** Adds the rows of a rate table to a stated plan. Stored rates that they do not mention stay. */
+function withRateRows(stated: StatedPlan, rows: readonly Premium[]): StatedPlan {
   return {
+    ...stated,
+    convert(stored, removesMissing = false) {
+      const conversion = stated.convert(stored, removesMissing);
+      if (conversion.plan === undefined || stored?.premiums === undefined) return conversion;
+      const { premiums, missing } = mergeRates(stored.premiums, rows, removesMissing);
+      return {
+        ...conversion,
+        plan: { ...conversion.plan, premiums },
+        missing: [...conversion.missing, ...missing],
+      };
+    },
+  };
+}
+
+/** States only the premiums of a plan, which must be stored already. */
+export function statePremiums(objectId: string, found: TablePremiums): StatedPlan {
+  const { id, planYear, revision, premiums, cells } = found;
+  const stated: StatedPlan = {
     id,
     planYear,
     objectId,
     revision,
     convert: (stored) => ({ cells, missing: [], plan: stored && { ...stored, premiums } }),
   };
+  return found.isPartial ? withRateRows(stated, premiums) : stated;
 }

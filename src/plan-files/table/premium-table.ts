@@ -1,7 +1,8 @@
 import { ExplainedError } from '../../lib/explained-error.ts';
+import { familyTiers } from '../../plan/household.ts';
 import { collect, present } from '../../plan/make.ts';
+import { ageBands } from '../../plan/premium.ts';
 import type { Plan, Premium } from '../../plan/types.ts';
-import { familyColumns } from '../cms/premiums.ts';
 import { readAmount, readCounty, readDay } from '../sheets/cells.ts';
 import { NotationFinder } from '../sheets/notation.ts';
 import { nameTable, Row, type TableRow, textOf, type UnreadableCell } from '../sheets/row.ts';
@@ -9,8 +10,7 @@ import type { Table } from '../sheets/table.ts';
 import { type Cells, readRevision, rename, toRows } from './plan-rows.ts';
 import { readYear } from './table-plan.ts';
 
-const ages = [0, ...Array.from({ length: 50 }, (_, index) => index + 15)].map(String);
-const families = Object.keys(familyColumns);
+const ages = ageBands.map(String);
 
 /** The columns of a table with one row for each rating area of a plan, in the order of an export. */
 export const premiumColumns: readonly string[] = [
@@ -24,7 +24,7 @@ export const premiumColumns: readonly string[] = [
   'lastAge',
   ...ages.map((age) => `age ${age}`),
   ...ages.map((age) => `tobacco ${age}`),
-  ...families,
+  ...familyTiers,
   'revision',
 ];
 
@@ -59,6 +59,8 @@ export interface TablePremiums {
   readonly revision: number | undefined;
   readonly premiums: Premium[];
   readonly cells: UnreadableCell[];
+  /** Whether stored rates that these do not mention stay. Otherwise these replace them all. */
+  readonly isPartial?: boolean;
 }
 
 /**
@@ -119,7 +121,7 @@ function addRow(found: Map<string, TablePremiums>, cells: TableRow): void {
   const planYear = String(readYear(year) ?? year);
   const key = toPlanKey(id, planYear);
   const revision = row.read('revision', readRevision);
-  const plan = found.get(key) ?? { id, planYear, revision, premiums: [], cells: [] };
+  const plan = found.get(key) ?? { id, planYear, revision, premiums: [], cells: [], isPartial: true };
   found.set(key, plan);
   const premium = readPremium(row);
   const isSame = ({ ratingArea, validFrom }: Premium) =>
@@ -152,7 +154,7 @@ function readPremium(row: Row): Premium | undefined {
     const prices = collect(ages, (age) => row.read(`${prefix} ${age}`, readAmount));
     return Object.keys(prices).length === 0 ? undefined : prices;
   };
-  const familyPrices = collect(families, (name) => row.read(name, readAmount));
+  const familyPrices = collect(familyTiers, (name) => row.read(name, readAmount));
   const zipCodes = row.read('zipCodes', (text) => readAll(text.split(';'), readPart));
   const members = {
     counties: row.read('counties', (text) => readAll(text.split(/[ ,;]+/), readCounty)),
