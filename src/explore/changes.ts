@@ -57,7 +57,7 @@ export function describeRevisions(plan: Plan, revisions: readonly (readonly Valu
       path.startsWith('/premiums/') ? 'premiums' : (priced.exec(path)?.[1] ?? path),
     );
     return [...groups].flatMap(([group, found]): Line[] => {
-      if (group === 'premiums') return [{ name: 'Prices a month' }];
+      if (group === 'premiums') return found.flatMap(toRateLines);
       const [first] = found;
       const [, , key, tier] = priced.exec(first?.path ?? '') ?? [];
       if (first === undefined || key === undefined) return found.map(toLine);
@@ -80,6 +80,32 @@ export function describeRevisions(plan: Plan, revisions: readonly (readonly Valu
       return line.from === line.to ? found.map(toLine) : [line];
     });
   });
+}
+
+const rateLabels: Readonly<Record<string, string>> = { prices: 'age', tobaccoPrices: 'tobacco rate at age' };
+
+/** Names each changed rate with both amounts, so that a typo is seen: `Rating area 10, age 40: $650.63 → $65.06`. */
+function toRateLines({ path, from, to }: ValueChange): Line[] {
+  const [, , area = '', ...steps] = path.split('/');
+  const isGroup = (value: unknown) => typeof value === 'object' && value !== null && !Array.isArray(value);
+  const name = [
+    `Rating area ${area.replace(' ', ' from ')}`,
+    steps.map((step) => rateLabels[step] ?? toWords(step).toLowerCase()).join(' '),
+  ]
+    .filter(Boolean)
+    .join(', ');
+  // A whole rating area, or a list of its rates, was added or removed.
+  if (isGroup(from)) return [{ name, to: 'removed' }];
+  if (isGroup(to)) {
+    return Object.entries(to as object)
+      .filter(([key]) => key !== 'ratingArea')
+      .flatMap(([key, value]) => toRateLines({ path: `${path}/${key}`, to: value }));
+  }
+  const isRate = /prices$/i.test(steps[0] ?? '');
+  const show = (value: unknown) => (isRate ? toMoney(Number(value)) : [value].flat().join(', '));
+  return [
+    { name, ...(from !== undefined && { from: show(from) }), to: to === undefined ? 'removed' : show(to) },
+  ];
 }
 
 /** `familyDeductible` is shown as `Family deductible`. */

@@ -58,7 +58,8 @@ test('says what revisions have changed, each with the price of its time', () => 
       { path: '/planCostShares/familyDeductible', from: 900, to: 1000 },
     ],
     [
-      { path: '/premiums/10/prices/40', from: 1, to: 2 },
+      { path: '/premiums/10/prices/40', from: 650.63, to: 65.06 },
+      { path: '/premiums/8', to: { ratingArea: 8, counties: ['48113'], prices: { 0: 310 } } },
       { path: '/benefits/specialist/otherTiers/out-of-network/copay', from: 60, to: 70 },
       { path: '/planYear', from: 2025, to: 2026 },
     ],
@@ -70,7 +71,9 @@ test('says what revisions have changed, each with the price of its time', () => 
       { name: 'Family deductible', from: '$900', to: '$1,000' },
     ],
     [
-      { name: 'Prices a month' },
+      { name: 'Rating area 10, age 40', from: '$650.63', to: '$65.06' },
+      { name: 'Rating area 8, counties', to: '48113' },
+      { name: 'Rating area 8, age 0', to: '$310' },
       { name: 'Specialist visit, out of network', from: '$60', to: '$70' },
       { name: 'Plan year', from: '2025', to: '2026' },
     ],
