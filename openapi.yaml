@@ -886,6 +886,75 @@ paths:
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
+  /v1/markets/{state}/{planYear}:
+    parameters:
+      - name: state
+        in: path
+        required: true
+        description: The state's postal code.
+        schema: { $ref: '#/components/schemas/State' }
+      - name: planYear
+        in: path
+        required: true
+        description: The plan year.
+        schema: { type: integer, minimum: 1900, maximum: 2999 }
+        example: 2026
+      - name: org
+        in: query
+        description: The organization, if it is not that of the token.
+        schema: { $ref: '#/components/schemas/Org' }
+    get:
+      operationId: getMarket
+      tags: [plans]
+      summary: Get a market declaration
+      description: Returns what the organization has declared for a state and plan year.
+      security:
+        - oauth: ['plans:read']
+      responses:
+        '200':
+          description: The declaration.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/MarketDeclaration' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+    patch:
+      operationId: declareMarket
+      tags: [plans]
+      summary: Declare a market
+      description: >-
+        Replaces each list that you send and keeps the others. An empty list removes one. The last declaration wins.
+      security:
+        - oauth: ['plans:write']
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/MarketDeclaration' }
+      responses:
+        '204':
+          description: Stored.
+          headers:
+            Change-Token:
+              description: Identifies this write. It is not a position in the change feed.
+              required: true
+              schema: { $ref: '#/components/schemas/Position' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '408': { $ref: '#/components/responses/BodyTimeout' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
+
   /v1/changes:
     get:
       operationId: changes
@@ -2378,6 +2447,49 @@ components:
       maximum: 9007199254740991
       description: Increases with every write of an organisation. Do not compare revisions of different organisations.
       example: 1511222400000000
+    MarketDeclaration:
+      type: object
+      description: Facts about an organization's market in one state and plan year.
+      additionalProperties: false
+      example: { benchmarkPlans: [{ kind: silver, counties: ['48201'], objectIds: ['example.com:99901TX0010003-01:2026'] }] }
+      properties:
+        benchmarkPlans:
+          type: array
+          description: All individual silver and dental plans on the exchange, grouped by the counties in which they are sold.
+          maxItems: 5000
+          items:
+            type: object
+            additionalProperties: false
+            required: [kind, objectIds]
+            properties:
+              kind: { type: string, enum: [silver, dental] }
+              counties: { type: array, minItems: 1, maxItems: 400, items: { $ref: '#/components/schemas/County' }, description: Absent for every county of the state. }
+              objectIds: { type: array, minItems: 1, maxItems: 5000, items: { $ref: '#/components/schemas/ObjectId' } }
+        zipCodes:
+          type: array
+          description: The counties of each ZIP code.
+          maxItems: 5000
+          items:
+            type: object
+            additionalProperties: false
+            required: [zipCode, counties]
+            properties:
+              zipCode: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits }
+              counties: { type: array, minItems: 1, maxItems: 400, items: { $ref: '#/components/schemas/County' } }
+        crosswalk:
+          type: array
+          description: The successors of the previous year's plans, by HIOS plan id without the variant.
+          maxItems: 20000
+          items:
+            type: object
+            additionalProperties: false
+            required: [from]
+            properties:
+              from: { type: string, minLength: 1, maxLength: 64 }
+              to: { type: string, minLength: 1, maxLength: 64, description: Absent if the plan has no successor. }
+              reason: { type: integer, minimum: 0, maximum: 99, description: '`ReasonForCrosswalk` of the Plan ID Crosswalk.' }
+              counties: { type: array, minItems: 1, maxItems: 400, items: { $ref: '#/components/schemas/County' }, description: Absent for every county of the state. }
+              zipCodes: { type: array, minItems: 1, maxItems: 1000, items: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits }, description: Absent for whole counties. }
     PlanPage:
       type: object
       additionalProperties: false

@@ -192,6 +192,29 @@ export async function restoreLetter(store: Store, { fields }: LetterRecord): Pro
   await patiently(() => call(store, 'restore', 'letter', ...fields));
 }
 
+/** One part of a market declaration. */
+export interface MarketRecord {
+  readonly kind: 'market';
+  readonly org: string;
+  readonly field: string;
+  readonly value: string;
+}
+
+/** Yields all market declarations, one part at a time. Throws `Failure('unavailable')`. */
+export async function* readMarkets({ redis, names }: Store): AsyncGenerator<readonly MarketRecord[]> {
+  for (const org of await patiently(() => redis.hkeys(names.key('markets')))) {
+    const key = names.key(`markets:${org}`);
+    for (const field of await patiently(() => redis.hkeys(key))) {
+      const value = await patiently(() => redis.hget(key, field));
+      if (value !== null) yield [{ kind: 'market', org, field, value }];
+    }
+  }
+}
+
+export async function restoreMarket(store: Store, { org, field, value }: MarketRecord): Promise<void> {
+  await patiently(() => call(store, 'restore', 'market', org, field, value));
+}
+
 /** Opens the restored store. Throws `Failure('unavailable')`. */
 export async function finishRestore(store: Store): Promise<void> {
   await patiently(() => call(store, 'restore', 'finish'));

@@ -20,6 +20,7 @@ import { getPlan } from './get-plan.ts';
 import { getLiveness, getMetrics, getReadiness } from './health.ts';
 import { importPlans } from './import-plans.ts';
 import { listPlans } from './list-plans.ts';
+import { declareMarket, getMarket } from './markets.ts';
 import { patchPlan } from './patch-plan.ts';
 import { getRebuild, startRebuild } from './rebuilds.ts';
 import { replacePlan } from './replace-plan.ts';
@@ -47,6 +48,8 @@ export const handlers: Handlers<Context> = {
   getObject,
   getIndexing,
   listPlans,
+  getMarket,
+  declareMarket,
   searchPlans,
   listRevisions,
   getRevision,

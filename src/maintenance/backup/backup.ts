@@ -10,10 +10,12 @@ import {
   type ChangeRecord,
   type KeyRecord,
   type LetterRecord,
+  type MarketRecord,
   type PlanRecord,
   readChanges,
   readIdempotencyKeys,
   readLetters,
+  readMarkets,
   readPlans,
 } from '../../store/backup.ts';
 import type { Store } from '../../store/connection.ts';
@@ -37,7 +39,7 @@ import {
  * - every change that is still in the stream, from its first position to the last one;
  * - plans that have not changed since the first position. The changes are followed while these plans are read, so a plan
  *   that changes then is in the backup all the same;
- * - idempotency keys and dead letters, read at the end;
+ * - idempotency keys, dead letters and market declarations, read at the end;
  * - the history up to the first position, which is complete: the stream drops a change only when the history has it.
  *
  * A restore writes plans and changes again in the order in which they were read.
@@ -46,7 +48,7 @@ import {
  */
 
 /** A line in the file of a store. That of a history has the documents of the index. */
-export type BackupRecord = PlanRecord | ChangeRecord | KeyRecord | LetterRecord;
+export type BackupRecord = PlanRecord | ChangeRecord | KeyRecord | LetterRecord | MarketRecord;
 
 /** Receives the number of records, plans for example, that were read or written so far. */
 export type OnProgress = (records: number) => void;
@@ -165,6 +167,7 @@ export async function* readStore(store: Store, first: First): AsyncGenerator<rea
   yield* readAll();
   yield* readIdempotencyKeys(store, reached);
   yield* readLetters(store);
+  yield* readMarkets(store);
 }
 
 /** Adds the revisions up to a position that the files lack. Returns all files of the history. */

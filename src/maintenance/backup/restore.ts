@@ -19,6 +19,7 @@ import {
   type PlanRecord,
   restoreKey,
   restoreLetter,
+  restoreMarket,
   restoreRevisions,
 } from '../../store/backup.ts';
 import type { Store } from '../../store/connection.ts';
@@ -164,6 +165,7 @@ export async function writeToStore(store: Store, records: readonly BackupRecord[
   for (const record of records) {
     if (record.kind === 'key') await restoreKey(store, record);
     else if (record.kind === 'letter') await restoreLetter(store, record);
+    else if (record.kind === 'market') await restoreMarket(store, record);
   }
 }
 

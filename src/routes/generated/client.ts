@@ -43,6 +43,14 @@ interface Routes {
         readonly get: Route<'getObject'>;
       };
     };
+    readonly markets: {
+      readonly ':state': {
+        readonly ':planYear': {
+          readonly get: Route<'getMarket'>;
+          readonly patch: Route<'declareMarket'>;
+        };
+      };
+    };
     readonly changes: {
       readonly get: Route<'changes'>;
     };

@@ -168,6 +168,28 @@ export interface Requests {
     /** Aborted when the client disconnects before the response is complete. */
     readonly signal: ClientSignal;
   };
+  getMarket: {
+    readonly params: { readonly state: operations['getMarket']['parameters']['path']['state']; readonly planYear: operations['getMarket']['parameters']['path']['planYear']; };
+    readonly query: { readonly org?: NonNullable<NonNullable<operations['getMarket']['parameters']['query']>['org']>; };
+    readonly headers: Readonly<Record<never, never>>;
+    readonly body: undefined;
+    readonly principal: Principal;
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
+  declareMarket: {
+    readonly params: { readonly state: operations['declareMarket']['parameters']['path']['state']; readonly planYear: operations['declareMarket']['parameters']['path']['planYear']; };
+    readonly query: { readonly org?: NonNullable<NonNullable<operations['declareMarket']['parameters']['query']>['org']>; };
+    readonly headers: Readonly<Record<never, never>>;
+    readonly body: operations['declareMarket']['requestBody']['content']['application/json'];
+    readonly principal: Principal;
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
   changes: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly since?: NonNullable<NonNullable<operations['changes']['parameters']['query']>['since']>; readonly limit: NonNullable<NonNullable<operations['changes']['parameters']['query']>['limit']>; };
@@ -490,6 +512,27 @@ export interface Answers {
     | ProblemAnswer<'precondition-failed', Only<{ readonly etag?: NonNullable<operations['getObject']['responses'][412]['headers']['ETag']> }>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getObject']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getObject']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getObject']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getObject']['responses'][503]['headers']['Retry-After'] }>>;
+  getMarket: 
+    | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['getMarket']['responses'][200]['content']['application/json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['getMarket']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['getMarket']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-found', Only<NoHeaders>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getMarket']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getMarket']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getMarket']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getMarket']['responses'][503]['headers']['Retry-After'] }>>;
+  declareMarket: 
+    | { readonly status: 204; readonly headers: Only<{ readonly 'change-token': operations['declareMarket']['responses'][204]['headers']['Change-Token'] }>; readonly body?: undefined }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['declareMarket']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['declareMarket']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'body-timeout', Only<NoHeaders>>
+    | ProblemAnswer<'body-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['declareMarket']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['declareMarket']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['declareMarket']['responses'][415]['headers']['Accept-Post']>; readonly 'accept-patch'?: NonNullable<operations['declareMarket']['responses'][415]['headers']['Accept-Patch']> }>>
+    | ProblemAnswer<'invalid-body', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['declareMarket']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['declareMarket']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['declareMarket']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'unavailable' | 'outcome-unknown', Only<{ readonly 'retry-after': operations['declareMarket']['responses'][503]['headers']['Retry-After'] }>>;
   changes: 
     | { readonly status: 200; readonly headers: Only<{ readonly 'cache-control': operations['changes']['responses'][200]['headers']['Cache-Control']; readonly link?: NonNullable<operations['changes']['responses'][200]['headers']['Link']>; readonly 'change-token'?: NonNullable<operations['changes']['responses'][200]['headers']['Change-Token']> }>; readonly type: 'application/json'; readonly body: Body<operations['changes']['responses'][200]['content']['application/json']> }
     | { readonly status: 200; readonly headers: Only<{ readonly 'cache-control': operations['changes']['responses'][200]['headers']['Cache-Control']; readonly link?: NonNullable<operations['changes']['responses'][200]['headers']['Link']>; readonly 'change-token'?: NonNullable<operations['changes']['responses'][200]['headers']['Change-Token']> }>; readonly type: 'text/event-stream'; readonly body: Stream }

@@ -279,6 +279,36 @@ export function createRoutes<Context>(
       parse: 'none',
       methods: { path: '/v1/objects/{objectId}', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     })
+    .get('/v1/markets/:state/:planYear', answer('getMarket'), {
+      operation: { id: 'getMarket', path: '/v1/markets/{state}/{planYear}', answers: answers.getMarket },
+      scopes: ['plans:read'],
+      produces: ['application/json'],
+      parameters: [
+        { in: 'path', name: 'state', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkState },
+        { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
+        { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+      ],
+    })
+    .patch('/v1/markets/:state/:planYear', answer('declareMarket'), {
+      operation: { id: 'declareMarket', path: '/v1/markets/{state}/{planYear}', answers: answers.declareMarket },
+      scopes: ['plans:write'],
+      consumes: { required: true, mediaTypes: ['application/json'] },
+      parameters: [
+        { in: 'path', name: 'state', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkState },
+        { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
+        { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+      ],
+      requestBody: { content: { 'application/json': checks.checkMarketDeclaration } },
+      parse: 'none',
+    })
+    .all('/v1/markets/:state/:planYear', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/markets/{state}/{planYear}',
+        allow: 'GET, HEAD, OPTIONS, PATCH',
+        accepts: { 'accept-patch': 'application/json' },
+      },
+    })
     .get('/v1/changes', answer('changes'), {
       operation: { id: 'changes', path: '/v1/changes', answers: answers.changes },
       scopes: ['plans:read'],

@@ -257,6 +257,41 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/markets/{state}/{planYear}": {
+        parameters: {
+            query?: {
+                /** @description The organization, if it is not that of the token. */
+                org?: components["schemas"]["Org"];
+            };
+            header?: never;
+            path: {
+                /** @description The state's postal code. */
+                state: components["schemas"]["State"];
+                /**
+                 * @description The plan year.
+                 * @example 2026
+                 */
+                planYear: number;
+            };
+            cookie?: never;
+        };
+        /**
+         * Get a market declaration
+         * @description Returns what the organization has declared for a state and plan year.
+         */
+        get: operations["getMarket"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /**
+         * Declare a market
+         * @description Replaces each list that you send and keeps the others. An empty list removes one. The last declaration wins.
+         */
+        patch: operations["declareMarket"];
+        trace?: never;
+    };
     "/v1/changes": {
         parameters: {
             query?: never;
@@ -1200,6 +1235,49 @@ export interface components {
          * @example 1511222400000000
          */
         RevisionNumber: number;
+        /**
+         * @description Facts about an organization's market in one state and plan year.
+         * @example {
+         *       "benchmarkPlans": [
+         *         {
+         *           "kind": "silver",
+         *           "counties": [
+         *             "48201"
+         *           ],
+         *           "objectIds": [
+         *             "example.com:99901TX0010003-01:2026"
+         *           ]
+         *         }
+         *       ]
+         *     }
+         */
+        MarketDeclaration: {
+            /** @description All individual silver and dental plans on the exchange, grouped by the counties in which they are sold. */
+            benchmarkPlans?: {
+                /** @enum {string} */
+                kind: "silver" | "dental";
+                /** @description Absent for every county of the state. */
+                counties?: components["schemas"]["County"][];
+                objectIds: components["schemas"]["ObjectId"][];
+            }[];
+            /** @description The counties of each ZIP code. */
+            zipCodes?: {
+                zipCode: string;
+                counties: components["schemas"]["County"][];
+            }[];
+            /** @description The successors of the previous year's plans, by HIOS plan id without the variant. */
+            crosswalk?: {
+                from: string;
+                /** @description Absent if the plan has no successor. */
+                to?: string;
+                /** @description `ReasonForCrosswalk` of the Plan ID Crosswalk. */
+                reason?: number;
+                /** @description Absent for every county of the state. */
+                counties?: components["schemas"]["County"][];
+                /** @description Absent for whole counties. */
+                zipCodes?: string[];
+            }[];
+        };
         PlanPage: {
             items: components["schemas"]["PlanSummary"][];
             cursor?: components["schemas"]["NextCursor"];
@@ -3879,6 +3957,89 @@ export interface operations {
             412: components["responses"]["PreconditionFailed"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
+        };
+    };
+    getMarket: {
+        parameters: {
+            query?: {
+                /** @description The organization, if it is not that of the token. */
+                org?: components["schemas"]["Org"];
+            };
+            header?: never;
+            path: {
+                /** @description The state's postal code. */
+                state: components["schemas"]["State"];
+                /**
+                 * @description The plan year.
+                 * @example 2026
+                 */
+                planYear: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The declaration. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MarketDeclaration"];
+                };
+            };
+            400: components["responses"]["Malformed"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    declareMarket: {
+        parameters: {
+            query?: {
+                /** @description The organization, if it is not that of the token. */
+                org?: components["schemas"]["Org"];
+            };
+            header?: never;
+            path: {
+                /** @description The state's postal code. */
+                state: components["schemas"]["State"];
+                /**
+                 * @description The plan year.
+                 * @example 2026
+                 */
+                planYear: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MarketDeclaration"];
+            };
+        };
+        responses: {
+            /** @description Stored. */
+            204: {
+                headers: {
+                    /** @description Identifies this write. It is not a position in the change feed. */
+                    "Change-Token": components["schemas"]["Position"];
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Malformed"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            406: components["responses"]["NotAcceptable"];
+            408: components["responses"]["BodyTimeout"];
+            413: components["responses"]["TooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Invalid"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["UnavailableOrUnknown"];
         };
     };
     changes: {

@@ -7,7 +7,7 @@ do
   local function begin(args)
     local state = redis.call('HMGET', STATE, 'restoring', 'head')
     if state[1] then return state[1] == args[1] and 'ready' or 'other' end
-    if state[2] or redis.call('EXISTS', PLANS) == 1 then return 'data' end
+    if state[2] or redis.call('EXISTS', PLANS, ROOT .. 'markets') > 0 then return 'data' end
     -- Processes that have started on the empty store have named indices, which are replaced.
     redis.call('DEL', STATE)
     redis.call('HSET', STATE, 'format', '0', 'restoring', args[1], 'store', args[2], 'born', args[3], 'number', args[4])
@@ -36,7 +36,14 @@ do
     redis.call('HDEL', STATE, 'restoring')
   end
 
-  local steps = { begin = begin, revisions = write_revisions, letter = write_letter, finish = finish }
+  -- args: org, field and JSON of one part of a market declaration.
+  local function write_market(args)
+    redis.call('HSET', ROOT .. 'markets:' .. args[1], args[2], args[3])
+    redis.call('HSET', ROOT .. 'markets', args[1], '0')
+  end
+
+  local steps = { begin = begin, revisions = write_revisions, letter = write_letter, market = write_market,
+    finish = finish }
 
   -- ARGV: step, and its arguments.
   function api.restore(_, args)
