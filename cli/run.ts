@@ -3,6 +3,7 @@ import { Interrupted } from '../local/interrupt.ts';
 import { isCheckout, isProduction, program } from '../local/program.ts';
 import { type Commands, exitCodes } from '../src/commands/command.ts';
 import { runProgram } from '../src/commands/program.ts';
+import { hidePasswords } from '../src/lib/hide-passwords.ts';
 
 /** Runs the command that the arguments of this process name, and exits. */
 export async function runCli(commands: Commands): Promise<never> {
@@ -12,7 +13,7 @@ export async function runCli(commands: Commands): Promise<never> {
     const note = describeEnvironment();
     process.exit(await runProgram({ name: program, commands, note }, process.argv.slice(2), process.env));
   } catch (error) {
-    console.error(formatError(error));
+    console.error(hidePasswords(formatError(error)));
     process.exit(error instanceof Interrupted ? exitCodes.interrupted : exitCodes.failure);
   }
 }

@@ -30,7 +30,7 @@ test('names all external services that do not respond, with their variables and 
     ['ELASTICSEARCH_URLS', 'http'],
     ['AUTH_ISSUER', 'http'],
   ]) {
-    expect(message).toContain(`${name}: ${protocol}://someone@127.0.0.1:${silent.port}`);
+    expect(message).toContain(`${name}: ${protocol}://someone:***@127.0.0.1:${silent.port}`);
   }
   expect(message).not.toContain('secret');
 }, 20_000);

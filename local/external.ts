@@ -1,4 +1,5 @@
 import { toReason } from '../src/lib/error-reason.ts';
+import { hidePasswords } from '../src/lib/hide-passwords.ts';
 import { CliError } from './cli-error.ts';
 import { type Endpoints, type Service, variables } from './endpoints.ts';
 import { redisAnswers } from './engines/redis.ts';
@@ -29,8 +30,7 @@ export function findFaults(endpoints: Endpoints, service: Service): Promise<(str
     addresses[service].map(async (address) => {
       const url = URL.parse(address);
       if (url === null) return `${variables[service]} must be a URL.`;
-      url.password = '';
-      const name = `${variables[service]}: ${url.href}`;
+      const name = `${variables[service]}: ${hidePasswords(url.href)}`;
       try {
         const isReady = await probes[service](address, AbortSignal.timeout(timeoutMs));
         return isReady ? undefined : `${name} answers with an error.`;

@@ -13,6 +13,7 @@ import { type Started, startInstance } from '../../local/start.ts';
 import { fetchToken } from '../../local/token.ts';
 import { printUpgrades } from '../../local/upgrade-progress.ts';
 import { defineCommand } from '../../src/commands/command.ts';
+import { hidePasswords } from '../../src/lib/hide-passwords.ts';
 import { Names } from '../../src/names.ts';
 import { exampleQuestion, hasOwnPlans, writeExamples } from '../examples.ts';
 
@@ -131,7 +132,7 @@ async function mainJob(
   } catch (error) {
     // After Ctrl-C, the engines stop, and requests fail.
     if (signal.aborted || !(error instanceof CliError)) throw error;
-    console.error(`\n${error.message}`);
+    console.error(`\n${hidePasswords(error.message)}`);
   }
   return 1;
 }
@@ -145,10 +146,10 @@ function addresses(instance: Instance, env: Environment): string {
     ['API', apiUrl],
     ['See plans', `${apiUrl}/explore`],
     ['Try it out', `${apiUrl}/docs`],
-    ['Issuer', authIssuer],
-    ['Redis', redisUrl],
+    ['Issuer', hidePasswords(authIssuer)],
+    ['Redis', hidePasswords(redisUrl)],
     ['RabbitMQ', management],
-    ['Elasticsearch', elasticsearchUrls.join(' ')],
+    ['Elasticsearch', hidePasswords(elasticsearchUrls.join(' '))],
   ]);
 }
 

@@ -1,6 +1,7 @@
 import type { Config } from '../config.ts';
 import { openSearch } from '../es/client.ts';
 import { toReason } from '../lib/error-reason.ts';
+import { hidePasswords } from '../lib/hide-passwords.ts';
 import { createLogger } from '../lib/log.ts';
 import { checkElasticsearch } from '../maintenance/doctor/check-elasticsearch.ts';
 import { checkIssuer, checkToken } from '../maintenance/doctor/check-issuer.ts';
@@ -73,7 +74,8 @@ async function checkAll(config: Config, values: Values<typeof options>): Promise
         ]),
   ]);
   const findings = found.flat();
-  for (const finding of findings) console.log(json ? JSON.stringify(finding) : toText(finding));
+  for (const finding of findings)
+    console.log(hidePasswords(json ? JSON.stringify(finding) : toText(finding)));
   const count = findings.filter((finding) => 'fix' in finding).length;
   if (!json) console.log(count === 0 ? 'Nothing needs action.' : `Findings: ${count}.`);
   return count === 0 ? exitCodes.success : exitCodes.failure;

@@ -1,5 +1,6 @@
 import manifest from '../../package.json' with { type: 'json' };
 import type { Environment } from '../config.ts';
+import { hidePasswords } from '../lib/hide-passwords.ts';
 import { type Command, type Commands, exitCodes, UsageError } from './command.ts';
 import { toDescription, toHelp, toOverview } from './help.ts';
 
@@ -56,6 +57,6 @@ function print(text: string): number {
 }
 
 function refuse(text: string): number {
-  console.error(text);
+  console.error(hidePasswords(text));
   return exitCodes.usage;
 }

@@ -2,6 +2,7 @@ import { type Config, type Environment, listWarnings, readConfig } from '../conf
 import { toReason } from '../lib/error-reason.ts';
 import { setFailpoint } from '../lib/failpoint.ts';
 import { Failure } from '../lib/failure.ts';
+import { hidePasswords } from '../lib/hide-passwords.ts';
 import { exitCodes, UsageError } from './command.ts';
 
 /** Returns the exit code. `signal` is aborted when the user interrupts the command. */
@@ -39,7 +40,7 @@ export async function withConfig(
     return await work(config, stop.signal);
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    console.error(stop.signal.aborted ? 'Interrupted.' : explain(error));
+    console.error(stop.signal.aborted ? 'Interrupted.' : hidePasswords(explain(error)));
     return stop.signal.aborted ? exitCodes.interrupted : exitCodes.unreachable;
   }
 }

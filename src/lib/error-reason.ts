@@ -1,5 +1,7 @@
+import { hidePasswords } from './hide-passwords.ts';
+
 /** Returns the message of an error, or any other thrown value as text. Without the question that Bun's `fetch` asks. */
 export function toReason(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error);
-  return message.replace('. Is the computer able to access the url?', '');
+  return hidePasswords(message).replace('. Is the computer able to access the url?', '');
 }

@@ -1,6 +1,7 @@
 import { destination, type Logger as PinoLogger, pino } from 'pino';
+import { hidePasswords } from './hide-passwords.ts';
 
-/** Writes JSON lines to standard output. Never log a token, a body or a URL with a password. */
+/** Writes JSON lines to standard output. Passwords in URLs are hidden. Never log a token or a body. */
 export type Logger = PinoLogger;
 
 /** Maximum number of lines per write: the system call costs more than formatting a line. */
@@ -31,7 +32,7 @@ function createBatch(): { write(line: string): void } {
   return {
     write(line) {
       timer ??= setTimeout(flush, batchMs);
-      if (lines.push(line) >= batchLines) flush();
+      if (lines.push(hidePasswords(line)) >= batchLines) flush();
     },
   };
 }
