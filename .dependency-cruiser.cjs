@@ -7,6 +7,28 @@ const only = (name, from, to, comment) => ({
   to: { path: to },
 });
 
+/** Tests may import whatever sets them up. */
+const tests = '\\.(test|test-d|fixture)\\.tsx?$';
+const never = (name, from, to) => ({
+  name,
+  severity: 'error',
+  from: { path: from, pathNot: tests },
+  to: { path: to },
+});
+
+/** Files that are still part of a circle of types. This list may only shrink. */
+const inTypeCircles = [
+  'local/instance.ts',
+  'src/config.ts',
+  'src/consumers/search/prepare-batch.ts',
+  'src/es/lists/plan-filter.ts',
+  'src/handlers/context.ts',
+  'src/maintenance/rebuild/rebuild-steps.ts',
+  'src/plan-files/sheets/workbook.ts',
+  'src/routes/call.ts',
+  'src/store/connection.ts',
+];
+
 module.exports = {
   forbidden: [
     {
@@ -14,6 +36,12 @@ module.exports = {
       severity: 'error',
       from: {},
       to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
+    },
+    {
+      name: 'no-circular-types',
+      severity: 'error',
+      from: {},
+      to: { circular: true, viaOnly: { pathNot: inTypeCircles.join('|') } },
     },
     {
       name: 'nothing-unresolved',
@@ -73,7 +101,7 @@ module.exports = {
       name: 'store-and-es-are-leaves',
       severity: 'error',
       from: { path: '^src/(store|es|auth)/' },
-      to: { path: '^src/(routes|handlers|relay|consumers|maintenance)/' },
+      to: { path: '^src/(routes|handlers|relay|consumers|maintenance|markets)/' },
     },
     {
       name: 'audit-compares-only',
@@ -117,6 +145,16 @@ module.exports = {
       from: { path: '^src/', pathNot: '\\.test\\.ts$' },
       to: { path: '^(local|cli|workshop|generator|test|bench|model)/' },
     },
+    never('cli-knows-no-workshop', '^cli/', '^workshop/'),
+    never('local-knows-no-cli', '^local/', '^(cli|workshop)/'),
+    never('commands-are-on-top', '^src/(?!commands/|main\\.ts)', '^src/(commands/|main\\.ts)'),
+    never('roles-are-below-commands', '^src/(?!commands/|roles/)', '^src/roles/'),
+    never('markets-are-below-handlers', '^src/markets/', '^src/(handlers|relay|consumers)/'),
+    never('clients-know-no-engine', '^src/(plan-files|explore)/', '^src/(handlers|store|es|markets)/'),
+    never('sheets-know-no-layout', '^src/plan-files/sheets/', '^src/plan-files/(cms|table)/'),
+    never('plan-files-know-no-page', '^src/plan-files/', '^src/explore/'),
+    // describe.ts still formats prices with plan-files.
+    never('plan-is-pure', '^src/plan/(?!describe\\.ts)', '^(?!src/(plan/|json/|routes/generated/types\\.ts$))'),
     {
       name: 'model-stands-alone',
       comment: 'the model tells what the code should do; it takes nothing from it',

@@ -56,21 +56,7 @@ const onEngines = (name: string, budgetS: number, more: More = {}): Suite => {
 export const suites: readonly Suite[] = [
   command('format+lint', 30, ['node_modules/.bin/biome', 'check', '--error-on-warnings', '.']),
   command('types', 30, ['npm', 'run', '--silent', 'types']),
-  command('arrows', 30, [
-    // Run on Bun: it requires a newer Node than the rest of the project.
-    'bun',
-    '--bun',
-    'node_modules/.bin/depcruise',
-    '--config',
-    '.dependency-cruiser.cjs',
-    'src',
-    'generator',
-    'local',
-    'cli',
-    'workshop',
-    'model',
-    'load',
-  ]),
+  command('arrows', 30, ['npm', 'run', '--silent', 'arrows']),
   command('generated', 30, ['bun', 'generator/main.ts', 'generate', '--check']),
   tests('contract', 60, ['test/contract'], { tools: [oasdiff] }),
   tests('unit', 120, ['src', 'generator', 'local', 'cli', 'workshop', 'load'], { tools: [jsonSchemaSuite] }),
