@@ -10,17 +10,21 @@ const folder = makeFolder(join(root, '.planbase'));
 /** A shallow clone lacks them. */
 const hasCommit = (commit: string) => Bun.spawnSync(['git', '-C', root, 'cat-file', '-e', commit]).success;
 
-test.each(['91b6455', 'b7f022f6'].filter(hasCommit))(
+test.each(['91b6455', 'b7f022f6', 'b2d8ee44'].filter(hasCommit))(
   'the client programs of %s work, unchanged',
   async (commit) => {
     const own = join(folder, commit);
     mkdirSync(own);
     await runCommand(['sh', '-c', `git archive ${commit} | tar -x -C ${own}`], { cwd: root });
     // Only the packages, and the addresses and tokens of the running instance, come from today's code.
-    for (const path of ['node_modules', 'local', 'test/support']) {
+    for (const path of ['node_modules', 'test/support']) {
       rmSync(join(own, path), { recursive: true, force: true });
       symlinkSync(join(root, path), join(own, path));
     }
+    // The programs expect the example plans of their own release.
+    const examples = Bun.file(join(own, 'local/examples.ts'));
+    if (await examples.exists())
+      await examples.write((await examples.text()).replace('instance.root', JSON.stringify(own)));
     // They search right after a write, which is answered 503 if a slow machine needs more than 5 s to index it.
     const options = ['--cwd', own, '--timeout', '60000', '--retry', '5'];
     const tests = readdirSync(join(own, 'test/clients')).filter((name) => /^[a-z]+\.test\.ts$/.test(name));

@@ -8,7 +8,7 @@ import type { Change, Line } from './store.ts';
 /*
  * Writes a small store with a released commit, and records what Redis and Elasticsearch then contain:
  *
- *   bun test/upgrade/record.ts 35fe549 test/upgrade/stores/1-35fe549.jsonl.gz
+ *   bun test/upgrade/record.ts b2d8ee44 test/upgrade/stores/3-b2d8ee44.jsonl.gz
  *
  * The commit runs in a worktree of its own, by its own `./dev`. Its data has every operation, trimmed and pending
  * changes, removed and moved objects, deleted plans, idempotency keys, and a dead letter of each projection. A recorded
@@ -41,6 +41,20 @@ const benefit = {
   otherTiers: [{ tier: 'out-of-network', coinsurance: 0.4 }],
 };
 
+/** Releases since b2d8ee44 have them: rates by age in one rating area, and family tiers in another. */
+const premiums = [
+  {
+    ratingArea: 10,
+    counties: ['48201'],
+    zipCodes: { '48157': ['77406', '774'] },
+    validFrom: '2026-01-01',
+    validTo: '2026-06-30',
+    prices: { '0': 306.15, '21': 400.2, '40': 511.46, '64': 1200.6 },
+    tobaccoPrices: { '21': 440.22, '64': 1320.66 },
+  },
+  { ratingArea: 3, counties: ['48453'], familyPrices: { adult: 410.5, couple: 821 } },
+];
+
 function run(command: readonly string[], cwd = folder): string {
   const { exitCode, stdout } = Bun.spawnSync([...command], { cwd, env, stderr: 'inherit' });
   if (exitCode !== 0) throw new Error(`${command.join(' ')} exited with ${exitCode}\n${stdout}`);
@@ -48,10 +62,14 @@ function run(command: readonly string[], cwd = folder): string {
 }
 const dev = (...args: string[]) => run(['./dev', ...args]);
 
+/** Whether the recorded commit is this release or a later one. Earlier ones refuse its new properties. */
+const includes = (release: string) =>
+  Bun.spawnSync(['git', 'merge-base', '--is-ancestor', release, commit]).success;
+
 if (!existsSync(folder)) {
   run(['git', 'worktree', 'add', '--detach', folder, commit], '.');
   mkdirSync(join(folder, '.planbase'));
-  // The engines are the same in all released commits.
+  // Saves the download of Elasticsearch.
   run(['cp', '-r', resolve('.planbase/cache'), join(folder, '.planbase/cache')], '.');
 }
 
@@ -139,12 +157,14 @@ async function record(): Promise<Line[]> {
   await create(plan('has-moved-object', { services: [], moved: 'large-service-3' }));
   await create(plan('b:1', { org: 'b.example' }), 'first key');
   await create(plan('b ü 2', { org: 'b.example', services: [1] }));
-  await create({
+  const withBenefits = {
     ...plan('has-benefits', { services: [] }),
     benefits: [benefit],
+    ...(includes('b2d8ee44') && { premiums, planYear: 2026 }),
     validFrom: '2026-01-01',
     state: 'TX',
-  });
+  };
+  if (includes('b7f022f6')) await create(withBenefits);
   await settled();
   const changes = await readChanges(redis);
   const functions = (await redis.call('FUNCTION', 'LIST', 'LIBRARYNAME', 'planbase_*')) as string[][];
@@ -165,6 +185,8 @@ async function record(): Promise<Line[]> {
     async () => (await redis.zcard(key('dead-letters'))) === 1,
   );
   await reject(live, null);
+  // The history gathers revisions for some seconds, and must not reject that one, too.
+  await settled();
   await reject('planbase-history', 'missing');
   await create(plan('rejected-by-history'));
   await until('both are dead letters', 60_000, async () => (await redis.zcard(key('dead-letters'))) === 2);

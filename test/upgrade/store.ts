@@ -61,6 +61,7 @@ export const releases = [
   { format: 1, file: '1-35fe549.jsonl.gz' },
   { format: 2, file: '2-91b6455.jsonl.gz' },
   { format: 2, file: '2-b7f022f6.jsonl.gz' },
+  { format: 3, file: '3-b2d8ee44.jsonl.gz' },
 ] as const;
 
 /** A recorded store. */

@@ -27,6 +27,13 @@ async function readDeadLetters(base: string): Promise<string[]> {
   return items.map(({ queue, objectId }) => `${queue} ${objectId}`);
 }
 
+/** Checks that a list finds a recorded plan by its benefit, with the premium of its rates. */
+async function expectPremium(base: string): Promise<void> {
+  const query = 'planYear=2026&county=48201&age=40&validOn=2026-01-01&service=visit';
+  const response = await request(base, 'GET', `/v1/plans?${query}`);
+  expect(await response.json()).toMatchObject({ items: [{ objectId: 'has-benefits', premium: 511.46 }] });
+}
+
 for (const { format, file } of releases) {
   test.concurrent(`the store ${file} opens whole and takes writes`, async () => {
     await using store = await restore(file);
@@ -52,6 +59,7 @@ for (const { format, file } of releases) {
     await until('no dead letter is left', 60_000, async () => (await readDeadLetters(url)).length === 0);
     await untilComplete(store);
     await expectHistory(store, url);
+    if (format >= 3) await expectPremium(url);
 
     for (const { plan, revision, body } of latest(store).filter(({ body }) => body !== '')) {
       const headers = {

@@ -1,0 +1,4055 @@
+openapi: 3.1.0
+info:
+  title: Planbase
+  version: 0.2.0
+  summary: Store health plans and search them within a second.
+  description: |
+    Planbase stores each benefit plan as one JSON document: the plan, its cost shares and the services it covers. A
+    successful write is durable. The search index follows within about a second.
+
+    **Concurrency.** `PUT`, `PATCH` and `DELETE` need the plan's current `ETag` in `If-Match`, so that nobody
+    overwrites a change that they have not seen.
+
+    **Retries.** Send an `Idempotency-Key` with a write, and it is safe to send again.
+
+    **Reading your own writes.** Every write returns a `Change-Token`. Send it with a read or a search to get a
+    response that includes the write. An import with `hasToken=true` ends with one for all its writes.
+
+    **Errors** are `application/problem+json` (RFC 9457). `type` identifies the kind of error, `detail` says what to
+    do. The header `Trace-Id` has the id by which the log of the server has the request. Unknown query parameters are
+    rejected with 400, so that a misspelled filter does not match everything.
+
+    **Errors without a body.** The HTTP server itself rejects malformed HTTP (400), more than 16 KB or 200 headers
+    (431) and unsupported HTTP versions (505), and closes the connection. It also closes the connection if more bytes
+    arrive before a request is answered, so do not pipeline requests or send trailers. The write may have been done by
+    then: retry with the same `Idempotency-Key`.
+  license:
+    name: MIT
+    identifier: MIT
+servers:
+  - url: /
+tags:
+  - name: plans
+    description: Create, read, change and delete plans.
+  - name: search
+    description: Find plans and the objects in them.
+  - name: feed
+    description: Follow all changes, from any point.
+  - name: operations
+    description: Health, metrics and maintenance.
+security:
+  - oauth: []
+
+paths:
+  /v1/plans:
+    get:
+      operationId: listPlans
+      tags: [plans]
+      summary: List plans
+      description: >-
+        Returns the plans that match all given filters. Results come from the search index, which lags writes by about
+        a second; send a `Change-Token` to include a write, unless the index rejected that plan. Plans written while
+        you page are neither repeated nor skipped, unless the write changes the property that you sort by. For a
+        consistent snapshot, use `searchPlans` with `paged`.
+      security:
+        - oauth: ['plans:read']
+      parameters:
+        - name: org
+          in: query
+          description: Only plans of this organisation.
+          schema: { $ref: '#/components/schemas/Org' }
+        - name: planType
+          in: query
+          description: Only plans of this type. Like those of the other filters, its case does not matter.
+          schema: { type: string, minLength: 1, maxLength: 64 }
+          example: inNetwork
+        - name: objectId
+          in: query
+          style: form
+          explode: true
+          description: Only these plans. Repeat it for up to 20; with `include=plan`, one request returns them all.
+          schema: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/ObjectId' } }
+        - name: planYear
+          in: query
+          style: form
+          explode: true
+          description: >-
+            Only plans of this year. Like the next four, it can be repeated for "any of these". Years, states and metal
+            levels may also be one text with commas, such as `2025,2026`.
+          schema: { type: array, maxItems: 20, items: { type: integer, minimum: 1900, maximum: 2999 } }
+          example: [2026]
+        - name: state
+          in: query
+          style: form
+          explode: true
+          description: Only plans of this state, by its code or its name.
+          schema: { type: array, maxItems: 100, items: { type: string, maxLength: 1024 } }
+          example: [TX]
+        - name: market
+          in: query
+          style: form
+          explode: true
+          description: Only plans of this market.
+          schema: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/Label' } }
+        - name: metalLevel
+          in: query
+          style: form
+          explode: true
+          description: Only plans of this metal level.
+          schema: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/Words' } }
+        - name: issuer
+          in: query
+          style: form
+          explode: true
+          description: Only plans of this insurer, by its whole name.
+          schema: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/Words' } }
+        - name: attribute
+          in: query
+          style: form
+          explode: true
+          description: Only plans with this attribute, as `NAME:VALUE`. If it is repeated, all must match.
+          schema:
+            type: array
+            maxItems: 10
+            items:
+              type: string
+              minLength: 3
+              maxLength: 1065
+              pattern: '^[A-Za-z][A-Za-z0-9_-]*:[^\uD800-\uDFFF]+$'
+              x-pattern-words: must have the form NAME:VALUE
+          example: ['hsaEligible:Yes']
+        - name: variant
+          in: query
+          description: >-
+            `standard` lists each plan of CMS once, as it is sold on the exchange. Without it, a list also has its variants
+            for sale off the exchange (`attribute=variant:00`) and for people with low incomes (`02` to `06`), whose prices
+            others do not get. Plans without variants always match.
+          schema: { type: string, enum: [standard] }
+        - name: validOn
+          in: query
+          description: Only plans that are valid on this day. Plans without `validFrom` do not match.
+          schema: { $ref: '#/components/schemas/Day' }
+          example: '2026-03-01'
+        - name: county
+          in: query
+          description: >-
+            Only plans that are sold in this county, by its FIPS code. Plans that are sold only in a part of it, or at other
+            prices there, match only with `zipCode`.
+          schema: { $ref: '#/components/schemas/County' }
+          example: '48201'
+        - name: zipCode
+          in: query
+          description: The ZIP code within the county.
+          schema: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits }
+        - name: age
+          in: query
+          style: form
+          explode: true
+          description: >-
+            Adds to each plan what it costs people of this age a month and a year in this county, before tax credits. Repeat
+            it for each member of a family. `validOn` selects the prices of a day, otherwise the first ones of the plan count.
+          schema: { type: array, maxItems: 10, items: { type: integer, minimum: 0, maximum: 120 } }
+          example: [40]
+        - name: tobaccoAge
+          in: query
+          style: form
+          explode: true
+          description: The same for people who use tobacco.
+          schema: { type: array, maxItems: 10, items: { type: integer, minimum: 0, maximum: 120 } }
+        - name: premiumMax
+          in: query
+          description: Maximum price a month, for one person.
+          schema: { $ref: '#/components/schemas/MonthlyPrice' }
+        - name: service
+          in: query
+          description: Only plans that cover the service with this `objectId`, or the benefit with this `code`.
+          schema: { $ref: '#/components/schemas/ObjectId' }
+        - name: serviceName
+          in: query
+          description: >-
+            Only plans that cover a service whose name contains all of these words, in any order. Case is ignored.
+          schema: { $ref: '#/components/schemas/Words' }
+          example: yearly physical
+        - name: q
+          in: query
+          description: >-
+            Search text, as typed into a search box. Matches plans whose name and insurer contain all of the words, that
+            cover a service whose name does, whose type starts with the text, or whose id it is, also as in the imported
+            file. The last word may be incomplete. Case is ignored. Adds `highlights` to each plan.
+          schema: { $ref: '#/components/schemas/Words' }
+        - name: copayMin
+          in: query
+          description: Minimum copay of the plan itself, not of its services.
+          schema: { $ref: '#/components/schemas/Amount' }
+        - name: copayMax
+          in: query
+          description: Maximum copay of the plan itself, not of its services.
+          schema: { $ref: '#/components/schemas/Amount' }
+          example: 23
+        - name: deductibleMin
+          in: query
+          description: Minimum deductible of the plan itself, not of its services.
+          schema: { $ref: '#/components/schemas/Amount' }
+        - name: deductibleMax
+          in: query
+          description: Maximum deductible of the plan itself, not of its services.
+          schema: { $ref: '#/components/schemas/Amount' }
+          example: 2000
+        - name: outOfPocketLimitMin
+          in: query
+          description: Minimum of the most that a member pays in a year.
+          schema: { $ref: '#/components/schemas/Amount' }
+        - name: outOfPocketLimitMax
+          in: query
+          description: Maximum of the most that a member pays in a year.
+          schema: { $ref: '#/components/schemas/Amount' }
+        - name: serviceCopayMin
+          in: query
+          description: >-
+            Minimum copay of a covered service. One service must match all service filters. Benefits with a
+            coinsurance have no fixed price, and do not match.
+          schema: { $ref: '#/components/schemas/Amount' }
+        - name: serviceCopayMax
+          in: query
+          description: Maximum copay of a covered service.
+          schema: { $ref: '#/components/schemas/Amount' }
+        - name: serviceDeductibleMin
+          in: query
+          description: >-
+            Minimum deductible of a covered service. For a benefit, this is 0 if `deductibleApplies` is `no`, otherwise that
+            of the plan: for drugs, whose `code` has the word `drugs`, its `drugDeductible` if it has one.
+          schema: { $ref: '#/components/schemas/Amount' }
+        - name: serviceDeductibleMax
+          in: query
+          description: Maximum deductible of a covered service. 0 finds services at their price from the first day.
+          schema: { $ref: '#/components/schemas/Amount' }
+        - name: createdFrom
+          in: query
+          description: Earliest `creationDate`, inclusive.
+          schema: { $ref: '#/components/schemas/Day' }
+          example: '2017-01-01'
+        - name: createdTo
+          in: query
+          description: Latest `creationDate`, inclusive.
+          schema: { $ref: '#/components/schemas/Day' }
+        - name: sort
+          in: query
+          description: >-
+            Sort order; `-` means descending. Names are in alphabetical order, whatever their case and accents. Plans
+            without the value come last, and ties are sorted by `objectId`. `serviceCopay` is the copay of the service
+            that `service` or `serviceName` selects. The last four need `county` and `age`: the price a month, and that of
+            a year without care, with diabetes, and with so much care that the member pays the yearly limit.
+          schema:
+            type: string
+            enum:
+              [objectId, planType, '-planType', creationDate, '-creationDate', planName, '-planName', deductible,
+                '-deductible', outOfPocketLimit, '-outOfPocketLimit', serviceCopay, '-serviceCopay', premium, yearWithoutCare,
+                yearWithDiabetes, yearAtMost]
+            default: objectId
+        - name: include
+          in: query
+          style: form
+          explode: true
+          description: >-
+            `total` adds the exact number of matching plans. `plan` adds the whole plan to each item, as `getPlan` returns
+            it; then `limit` is at most 20. It may be newer than the index, and is absent if the plan was deleted in
+            between.
+          schema: { type: array, maxItems: 2, items: { type: string, enum: [plan, total] } }
+        - name: facets
+          in: query
+          style: form
+          explode: true
+          description: >-
+            Adds the 50 most frequent values of these fields among the matching plans, with their numbers. Repeat it for
+            several fields.
+          schema:
+            type: array
+            maxItems: 6
+            items: { type: string, enum: [planYear, state, market, metalLevel, issuer, planType] }
+          example: [metalLevel]
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/ChangeToken'
+      responses:
+        '200':
+          description: A page of plans.
+          headers:
+            Link: { $ref: '#/components/headers/NextLink' }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/PlanPage' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+    post:
+      operationId: createPlan
+      tags: [plans]
+      summary: Create a plan
+      description: >-
+        Creates a plan and everything in it. Every `objectId` must be unused in the whole store, otherwise the request
+        fails with 409 `object-owned`. This includes services, even if other plans cover the same ones: so begin the ids
+        in a plan with its own, as in `example.com:P-100:2026:eye-exam`. What a service has in common with those of other
+        plans is the `code` of a benefit. The new plan becomes searchable within about a second; send `Prefer: wait=5` to wait for that.
+        To try the example on a development instance, delete the existing example plan first (`deletePlan` with
+        `If-Match: *`).
+      security:
+        - oauth: ['plans:write']
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/OnBehalfOf'
+        - $ref: '#/components/parameters/ChangeReason'
+        - $ref: '#/components/parameters/Prefer'
+        - name: isDryRun
+          in: query
+          description: >-
+            Checks the plan without writing it, also one that exists already. Whether its ids are free shows only when you
+            write it.
+          schema: { type: boolean, default: false }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/Plan' }
+      responses:
+        '200':
+          description: The plan is valid, and was not written. Only with `isDryRun=true`.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Plan' }
+        '201':
+          description: Created. Returns the plan as stored.
+          headers: &created
+            Location: { $ref: '#/components/headers/Location' }
+            ETag: { $ref: '#/components/headers/ETag' }
+            Change-Token: { $ref: '#/components/headers/ChangeToken' }
+            Idempotency-Replayed: { $ref: '#/components/headers/IdempotencyReplayed' }
+            Indexing-State: { $ref: '#/components/headers/IndexingState' }
+            Preference-Applied: { $ref: '#/components/headers/PreferenceApplied' }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Plan' }
+        '204':
+          description: >-
+            Created, without a body, because of `Prefer: return=minimal` or because the token lacks `plans:read`.
+          headers: *created
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '408': { $ref: '#/components/responses/BodyTimeout' }
+        '409': { $ref: '#/components/responses/Conflict' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '422': { $ref: '#/components/responses/InvalidOrReused' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
+
+  /v1/suggestions:
+    get:
+      operationId: suggest
+      tags: [search]
+      summary: Suggest search terms
+      description: >-
+        Returns service names and plan types for autocompletion. A service name matches if it contains all words of
+        `prefix`, the last of which may be incomplete; a plan type matches if it starts with `prefix`. Case is
+        ignored.
+      security:
+        - oauth: ['plans:read']
+      parameters:
+        - name: prefix
+          in: query
+          required: true
+          description: The text typed so far.
+          schema: { $ref: '#/components/schemas/Words' }
+          example: year
+        - name: limit
+          in: query
+          description: Maximum number of service names, and of plan types.
+          schema: { type: integer, minimum: 1, maximum: 20, default: 10 }
+        - name: include
+          in: query
+          style: form
+          explode: true
+          description: >-
+            `meant` adds `services` and `planNames`, for a search box. If nothing contains the text, they have what is
+            written similarly. Abbreviations such as PCP stand for their service.
+          schema: { type: array, maxItems: 1, items: { type: string, enum: [meant] } }
+      responses:
+        '200':
+          description: Suggestions, the most frequent first.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Suggestions' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+  /v1/search:
+    post:
+      operationId: searchPlans
+      tags: [search]
+      summary: Search plans and their objects
+      description: >-
+        Searches with a subset of the Elasticsearch query DSL. Every object in a plan is a document of its own: the
+        plan, its cost shares, its services. Use `has_child` and `has_parent` to match related documents. Unsupported
+        queries fail with 422, which names the place and the alternatives. Results include only plans that the caller
+        may see.
+      security:
+        - oauth: ['plans:read']
+      parameters:
+        - $ref: '#/components/parameters/ChangeToken'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/SearchRequest' }
+            examples:
+              plan:
+                summary: A plan by its id
+                value: { query: { match: { _id: 12xvxc345ssdsds-508 } } }
+              children:
+                summary: All children of a plan
+                value: { query: { has_parent: { parent_type: plan, query: { term: { _id: 12xvxc345ssdsds-508 } } } } }
+              copay:
+                summary: Plans whose copay is at least 1
+                value: { query: { has_child: { type: planCostShare, query: { range: { copay: { gte: 1 } } } } } }
+              costShare:
+                summary: The cost share of a plan
+                value: { query: { bool: { must: [{ term: { objectType: { value: membercostshare } } }, { has_parent: { parent_type: plan, query: { term: { _id: 12xvxc345ssdsds-508 } } } }] } } }
+              services:
+                summary: The service entries of a plan
+                value: { query: { bool: { must: [{ term: { objectType: { value: planservice } } }, { has_parent: { parent_type: plan, query: { term: { _id: 12xvxc345ssdsds-508 } } } }] } } }
+              serviceChildren:
+                summary: All children of a service entry
+                value: { query: { has_parent: { parent_type: linkedPlanService, query: { term: { _id: 27283xvx9asdff-504 } } } } }
+              serviceCostShare:
+                summary: The cost share of a service entry
+                value: { query: { bool: { must: [{ term: { objectType: { value: membercostshare } } }, { has_parent: { parent_type: linkedPlanService, query: { term: { _id: 27283xvx9asdff-504 } } } }] } } }
+              service:
+                summary: The service of a service entry
+                value: { query: { bool: { must: [{ term: { objectType: { value: service } } }, { has_parent: { parent_type: linkedPlanService, query: { term: { _id: 27283xvx9asdff-504 } } } }] } } }
+      responses:
+        '200':
+          description: The matching documents.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/SearchResult' }
+        '400': { $ref: '#/components/responses/MalformedOrForeignCursor' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '408': { $ref: '#/components/responses/BodyTimeout' }
+        '410': { $ref: '#/components/responses/CursorExpired' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/plans/{objectId}:
+    parameters:
+      - $ref: '#/components/parameters/PlanId'
+    get:
+      operationId: getPlan
+      tags: [plans]
+      summary: Get a plan
+      description: >-
+        Returns the plan as stored. Send its `ETag` in `If-None-Match` to get 304 if it has not changed. The response
+        may come from a cache that is at most a second old (`Cache-Status`). Send a `Change-Token` to include a write,
+        or `Cache-Control: no-cache` for the current state. With `asOf`, returns an earlier state, always from the store.
+      security:
+        - oauth: ['plans:read']
+      parameters:
+        - name: asOf
+          in: query
+          description: >-
+            Returns the plan as it was stored at this time, with the `ETag` that it had; 404 if it did not exist then.
+            Also works for a plan that was deleted later.
+          schema: { type: string, format: date-time }
+          example: '2026-03-01T00:00:00Z'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/ChangeToken'
+        - $ref: '#/components/parameters/CacheControl'
+      responses:
+        '200':
+          description: The plan.
+          headers:
+            ETag: { $ref: '#/components/headers/ETag' }
+            Cache-Control: { $ref: '#/components/headers/CacheControl' }
+            Cache-Status: { $ref: '#/components/headers/CacheStatus' }
+            Age: { $ref: '#/components/headers/Age' }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Plan' }
+        '304':
+          description: The plan has not changed.
+          headers:
+            ETag: { $ref: '#/components/headers/ETag' }
+            Cache-Control: { $ref: '#/components/headers/CacheControl' }
+            Cache-Status: { $ref: '#/components/headers/CacheStatus' }
+            Age: { $ref: '#/components/headers/Age' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '412': { $ref: '#/components/responses/PreconditionFailed' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+    put:
+      operationId: replacePlan
+      tags: [plans]
+      summary: Create or replace a plan
+      description: >-
+        Replaces the whole plan if its `ETag` is in `If-Match`. With `If-None-Match: *` instead, creates the plan if
+        it does not exist. Sending an unchanged plan keeps its revision. `objectId` and `_org` cannot be changed.
+
+
+        If you get no answer, send the request again: these conditions keep it from being applied twice. With an
+        `Idempotency-Key`, you then get the first answer. Without one, a 412 may mean that the first request succeeded:
+        read the plan.
+      security:
+        - oauth: ['plans:write']
+      parameters:
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/ChangeIdempotencyKey'
+        - $ref: '#/components/parameters/OnBehalfOf'
+        - $ref: '#/components/parameters/ChangeReason'
+        - $ref: '#/components/parameters/Prefer'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/Plan' }
+      responses:
+        '200':
+          description: Replaced. Returns the plan as stored.
+          headers: &written
+            ETag: { $ref: '#/components/headers/ETag' }
+            Change-Token: { $ref: '#/components/headers/ChangeToken' }
+            Idempotency-Replayed: { $ref: '#/components/headers/IdempotencyReplayed' }
+            Indexing-State: { $ref: '#/components/headers/IndexingState' }
+            Preference-Applied: { $ref: '#/components/headers/PreferenceApplied' }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Plan' }
+        '201':
+          description: Created. Returns the plan as stored.
+          headers: *written
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Plan' }
+        '204':
+          description: >-
+            Stored, without a body, because of `Prefer: return=minimal` or because the token lacks `plans:read`.
+          headers: *written
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '408': { $ref: '#/components/responses/BodyTimeout' }
+        '409': { $ref: '#/components/responses/Owned' }
+        '412': { $ref: '#/components/responses/PreconditionFailed' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '428': { $ref: '#/components/responses/PreconditionRequired' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
+    patch:
+      operationId: patchPlan
+      tags: [plans]
+      summary: Update a plan
+      description: |
+        Changes parts of the plan if its `ETag` is in `If-Match`. The `Content-Type` selects the kind of patch:
+
+        - `application/json`: a partial plan. Its values replace the stored ones. An object in a list is matched by its
+          `objectId`, and the price of a network tier by its `tier`; a new one is added to the list, and must be
+          complete. Nothing is removed.
+        - `application/merge-patch+json`: JSON Merge Patch (RFC 7396). Replaces lists as a whole.
+        - `application/json-patch+json`: JSON Patch (RFC 6902), which can remove a service from its list. A failed
+          `test` returns 409, a path that does not exist 422. Using `test` requires the scope `plans:read`.
+
+        If the result is not a valid plan, nothing changes. `objectId` and `_org` cannot be changed.
+      security:
+        - oauth: ['plans:write']
+      parameters:
+        - $ref: '#/components/parameters/RequiredIfMatch'
+        - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/ChangeIdempotencyKey'
+        - $ref: '#/components/parameters/OnBehalfOf'
+        - $ref: '#/components/parameters/ChangeReason'
+        - $ref: '#/components/parameters/Prefer'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/PlanMerge' }
+            examples:
+              changeService:
+                summary: Change the copay of one service
+                value:
+                  linkedPlanServices:
+                    - objectId: 27283xvx9asdff-504
+                      planserviceCostShares: { copay: 20 }
+              addService:
+                summary: Add a service
+                value:
+                  linkedPlanServices:
+                    - linkedService: { _org: example.com, objectId: 12xvxc345ssdsds-508:eye-exam:service, objectType: service, name: Eye exam }
+                      planserviceCostShares: { deductible: 0, _org: example.com, copay: 15, objectId: 12xvxc345ssdsds-508:eye-exam:costs, objectType: membercostshare }
+                      _org: example.com
+                      objectId: 12xvxc345ssdsds-508:eye-exam
+                      objectType: planservice
+          application/merge-patch+json:
+            schema: { $ref: '#/components/schemas/MergePatch' }
+          application/json-patch+json:
+            schema: { $ref: '#/components/schemas/JsonPatch' }
+            examples:
+              removeService:
+                summary: Remove the first service
+                value: [{ op: remove, path: /linkedPlanServices/0 }]
+      responses:
+        '200':
+          description: Updated. Returns the whole plan.
+          headers: *written
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Plan' }
+        '204':
+          description: >-
+            Updated, without a body, because of `Prefer: return=minimal` or because the token lacks `plans:read`.
+          headers: *written
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '408': { $ref: '#/components/responses/BodyTimeout' }
+        '409': { $ref: '#/components/responses/OwnedOrFailedTest' }
+        '412': { $ref: '#/components/responses/PreconditionFailed' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '422': { $ref: '#/components/responses/InvalidResult' }
+        '428': { $ref: '#/components/responses/PreconditionRequired' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
+    delete:
+      operationId: deletePlan
+      tags: [plans]
+      summary: Delete a plan
+      description: >-
+        Deletes the plan and everything in it if its `ETag` is in `If-Match`. Searches stop finding it within about a
+        second. Its revisions are kept.
+      security:
+        - oauth: ['plans:write']
+      parameters:
+        - $ref: '#/components/parameters/RequiredIfMatch'
+        - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/ChangeIdempotencyKey'
+        - $ref: '#/components/parameters/OnBehalfOf'
+        - $ref: '#/components/parameters/ChangeReason'
+        - $ref: '#/components/parameters/Prefer'
+      responses:
+        '204':
+          description: Deleted.
+          headers:
+            Change-Token: { $ref: '#/components/headers/ChangeToken' }
+            Idempotency-Replayed: { $ref: '#/components/headers/IdempotencyReplayed' }
+            Indexing-State: { $ref: '#/components/headers/IndexingState' }
+            Preference-Applied: { $ref: '#/components/headers/PreferenceApplied' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '412': { $ref: '#/components/responses/PreconditionFailed' }
+        '428': { $ref: '#/components/responses/PreconditionRequired' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
+
+  /v1/plans/{objectId}/indexing:
+    parameters:
+      - $ref: '#/components/parameters/PlanId'
+    get:
+      operationId: getIndexing
+      tags: [plans]
+      summary: Get the indexing status of a plan
+      description: >-
+        Says whether the last write of the plan is searchable, and when it reached each stage. Also works for a
+        recently deleted plan, until its removal from the index is complete.
+      security:
+        - oauth: ['plans:read']
+      responses:
+        '200':
+          description: The indexing status.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Indexing' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/plans/{objectId}/revisions:
+    parameters:
+      - $ref: '#/components/parameters/PlanId'
+    get:
+      operationId: listRevisions
+      tags: [plans]
+      summary: List the revisions of a plan
+      description: >-
+        Returns who changed the plan, how and when, newest first. Revisions outlive the plan. If the plan belonged to
+        several organisations over time, each sees only its own revisions. New revisions are listed after about a
+        second; send a `Change-Token` to include a write.
+      security:
+        - oauth: ['plans:read']
+      parameters:
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/ChangeToken'
+      responses:
+        '200':
+          description: A page of revisions.
+          headers:
+            Link: { $ref: '#/components/headers/NextLink' }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/RevisionPage' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/plans/{objectId}/revisions/{revision}:
+    parameters:
+      - $ref: '#/components/parameters/PlanId'
+      - $ref: '#/components/parameters/Revision'
+    get:
+      operationId: getRevision
+      tags: [plans]
+      summary: Get a revision of a plan
+      description: Returns the plan as it was at this revision. Available as soon as the write has been answered.
+      security:
+        - oauth: ['plans:read']
+      responses:
+        '200':
+          description: The revision.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Revision' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/plans/{objectId}/revisions/{revision}/undo:
+    parameters:
+      - $ref: '#/components/parameters/PlanId'
+      - $ref: '#/components/parameters/Revision'
+    post:
+      operationId: undoRevision
+      tags: [plans]
+      summary: Undo a revision of a plan
+      description: |
+        Takes back what this revision has changed, and keeps all later changes. Send the plan's current `ETag` in
+        `If-Match`. The history then has a new revision, with the operation `patch`.
+
+        - If later revisions have changed the same values, returns 409 `undo-conflict`, whose `errors` list them.
+        - A revision that has deleted the plan brings it back. Send no `If-Match`, because there is no plan.
+        - A revision that has created the plan returns 409 `undo-conflict`: delete the plan instead.
+      security:
+        - oauth: ['plans:read', 'plans:write']
+      parameters:
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/ChangeIdempotencyKey'
+        - $ref: '#/components/parameters/OnBehalfOf'
+        - $ref: '#/components/parameters/ChangeReason'
+        - $ref: '#/components/parameters/Prefer'
+      responses:
+        '200':
+          description: Undone. Returns the whole plan.
+          headers: *written
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Plan' }
+        '204':
+          description: 'Undone, without a body, because of `Prefer: return=minimal`.'
+          headers: *written
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '409': { $ref: '#/components/responses/OwnedOrContradicted' }
+        '412': { $ref: '#/components/responses/PreconditionFailed' }
+        '422': { $ref: '#/components/responses/InvalidWithoutChange' }
+        '428': { $ref: '#/components/responses/PreconditionRequired' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
+
+  /v1/plans/{objectId}/difference:
+    parameters:
+      - $ref: '#/components/parameters/PlanId'
+    get:
+      operationId: getDifference
+      tags: [plans]
+      summary: Compare a plan with an earlier state or another plan
+      description: >-
+        Lists the values that differ. Without parameters, these are the changes of the last write. Ids and the order of
+        lists do not count.
+      security:
+        - oauth: ['plans:read']
+      parameters:
+        - name: from
+          in: query
+          description: The earlier revision. By default, the one before `to`.
+          schema: { $ref: '#/components/schemas/RevisionNumber' }
+        - name: to
+          in: query
+          description: The later revision. By default, the current one.
+          schema: { $ref: '#/components/schemas/RevisionNumber' }
+        - name: with
+          in: query
+          description: >-
+            Compares the plan with this other plan, such as last year's, instead of an earlier revision. Both as they are
+            now.
+          schema: { $ref: '#/components/schemas/ObjectId' }
+      responses:
+        '200':
+          description: The difference.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Difference' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/objects/{objectId}:
+    parameters:
+      - $ref: '#/components/parameters/ObjectId'
+    get:
+      operationId: getObject
+      tags: [plans]
+      summary: Get an object
+      description: >-
+        Returns any object by its `objectId`, with everything in it: a plan, a service entry, a service or a cost
+        share. `ETag` is that of the plan that contains the object, and `Link` points to that plan.
+      security:
+        - oauth: ['plans:read']
+      parameters:
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/ChangeToken'
+      responses:
+        '200':
+          description: The object.
+          headers:
+            ETag: { $ref: '#/components/headers/ETag' }
+            Cache-Control: { $ref: '#/components/headers/CacheControl' }
+            Link: { $ref: '#/components/headers/Link' }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/PlanObject' }
+        '304':
+          description: The plan that contains the object has not changed.
+          headers:
+            ETag: { $ref: '#/components/headers/ETag' }
+            Cache-Control: { $ref: '#/components/headers/CacheControl' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '412': { $ref: '#/components/responses/PreconditionFailed' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/changes:
+    get:
+      operationId: changes
+      tags: [feed]
+      summary: List or stream changes
+      description: |
+        Returns every change after a position, exactly once. Use it to keep a copy of the plans up to date. Changes of
+        one organisation are in order; changes of different organisations may not be.
+
+        - `Accept: application/json` returns a page. `Link` always names the next page; if the page is empty, poll
+          again later.
+        - `Accept: text/event-stream` opens a stream of server-sent events. Each `change` event has a `Change` as its
+          data. To resume after a disconnect, send the last event id in `Last-Event-ID`.
+
+        The stream ends with one of these events, whose data has a `reason`. Continue from the position `since` in it,
+        except after `resync`:
+
+        - `resync`: the position is too old. Read all plans again (`exportPlans`), then continue from the `Change-Token`
+          of the export.
+        - `expired`: the token has expired. Reconnect with a new one.
+        - `slow`: the client reads too slowly. Reconnect.
+        - `stopping`: the server is shutting down. Reconnect.
+      security:
+        - oauth: ['plans:read']
+      parameters:
+        - $ref: '#/components/parameters/Since'
+        - $ref: '#/components/parameters/ChangesLimit'
+        - $ref: '#/components/parameters/LastEventId'
+      responses:
+        '200':
+          description: The changes after the position.
+          headers:
+            Cache-Control:
+              description: Responses must not be cached.
+              required: true
+              schema: { type: string, const: no-store }
+            Link:
+              description: The next page, as `rel="next"` (RFC 8288). Not sent with an event stream.
+              schema: { type: string }
+            Change-Token:
+              description: The position that the page reaches. Not sent with an event stream.
+              schema: { $ref: '#/components/schemas/Position' }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Changes' }
+            text/event-stream:
+              schema: { type: string }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '410': { $ref: '#/components/responses/Gone' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/pipeline:
+    get:
+      operationId: getPipeline
+      tags: [operations]
+      summary: Get the pipeline status
+      description: >-
+        Shows how many changes are still being indexed, how many failed, and the state of Redis, the message broker
+        and the search index. Use it for monitoring and troubleshooting.
+      security:
+        - oauth: ['plans:admin']
+      responses:
+        '200':
+          description: The pipeline status.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Pipeline' }
+        '400': { $ref: '#/components/responses/MalformedHeader' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/dead-letters:
+    get:
+      operationId: listDeadLetters
+      tags: [operations]
+      summary: List dead letters
+      description: >-
+        Returns the messages that a consumer could not process after all retries, oldest first. No plan is lost:
+        messages only announce changes, and the plans are in the store. Fix the cause, then redrive the message, or
+        drop it.
+      security:
+        - oauth: ['plans:admin']
+      parameters:
+        - $ref: '#/components/parameters/DeadLetterQueue'
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Cursor'
+      responses:
+        '200':
+          description: A page of dead letters.
+          headers:
+            Link: { $ref: '#/components/headers/NextLink' }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/DeadLetterPage' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/dead-letters/{deadLetterId}:
+    parameters:
+      - $ref: '#/components/parameters/DeadLetterId'
+    get:
+      operationId: getDeadLetter
+      tags: [operations]
+      summary: Get a dead letter
+      description: Returns a dead letter with the content of its message.
+      security:
+        - oauth: ['plans:admin']
+      responses:
+        '200':
+          description: The dead letter.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/DeadLetter' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+    delete:
+      operationId: dropDeadLetter
+      tags: [operations]
+      summary: Drop a dead letter
+      description: >-
+        Deletes the message for good, without retrying it. Its plan stays unindexed until it is written again. For the
+        queue `history`, the revision will be missing from the history.
+      security:
+        - oauth: ['plans:admin']
+      responses:
+        '204':
+          description: Dropped.
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/dead-letters/{deadLetterId}/redrive:
+    parameters:
+      - $ref: '#/components/parameters/DeadLetterId'
+    post:
+      operationId: redriveDeadLetter
+      tags: [operations]
+      summary: Redrive a dead letter
+      description: >-
+        Makes the plan or revision pending again, and removes the message. An old message never restores an old
+        plan: the search consumer indexes the current one. An unreadable message can only be dropped, and is answered
+        404.
+      security:
+        - oauth: ['plans:admin']
+      responses:
+        '202':
+          description: Accepted. The dead letter is no longer in the list.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/DeadLetterSummary' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/dead-letter-redrives:
+    post:
+      operationId: redriveDeadLetters
+      tags: [operations]
+      summary: Redrive all dead letters
+      description: Redrives all dead letters whose messages are readable, or those of one queue. See `redriveDeadLetter`.
+      security:
+        - oauth: ['plans:admin']
+      parameters:
+        - $ref: '#/components/parameters/DeadLetterQueue'
+      responses:
+        '202':
+          description: Accepted. Returns the number of messages.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/RedriveCount' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/index-rebuilds:
+    post:
+      operationId: startRebuild
+      tags: [operations]
+      summary: Rebuild the search index
+      description: >-
+        Builds a new search index next to the live one and switches to it when it is complete. Reads, writes and
+        searches continue. Use it after an upgrade that changes the mapping. Only one rebuild can run at a time.
+        Follow it with `getRebuild`.
+      security:
+        - oauth: ['plans:admin']
+      responses:
+        '202':
+          description: Accepted. The rebuild runs in the background.
+          headers:
+            Location:
+              description: The path of the rebuild.
+              required: true
+              schema: { type: string, format: uri-reference }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Rebuild' }
+        '400': { $ref: '#/components/responses/MalformedHeader' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '409': { $ref: '#/components/responses/Rebuilding' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/index-rebuilds/{rebuildId}:
+    get:
+      operationId: getRebuild
+      tags: [operations]
+      summary: Get a rebuild
+      description: Returns the state and progress of a rebuild. The last hundred are kept.
+      security:
+        - oauth: ['plans:admin']
+      parameters:
+        - name: rebuildId
+          in: path
+          required: true
+          description: The id that `startRebuild` returned.
+          schema: { $ref: '#/components/schemas/RebuildId' }
+      responses:
+        '200':
+          description: The rebuild.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Rebuild' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/imports:
+    post:
+      operationId: importPlans
+      tags: [plans]
+      summary: Import plans
+      description: |
+        Writes any number of plans in one streaming request. Send one plan per line (NDJSON); the response has one
+        result per line, in the same order, while you are still sending. Each line is a separate write: one that fails
+        does not affect the others.
+
+        - An existing plan that is equal returns 200 `unchanged`, so you can send the same import again.
+        - An existing plan that differs returns 409, or is replaced with `existing=replace`.
+        - A line `{"revision": 1511222400000000, "plan": {…}}`, as an export has it with `hasRevisions=true`, only
+          replaces that revision. If somebody has changed or deleted the plan since, the line returns 412.
+        - A line `{"revision": 1511222400000000, "delete": "OBJECT-ID"}` deletes that plan, whatever `existing` says,
+          and returns 204 `deleted`; or 412 if somebody has changed the plan since that revision. If there is no such
+          plan, it returns 204 `unchanged`.
+        - Read the results while sending. The server stops reading lines when you do not.
+        - Skip blank lines in the response; they keep the connection alive.
+        - Add `hasToken=true` to find all plans in a search directly afterwards: the response then ends with a line
+          `{"token":"…"}`. Send this token as `Change-Token`.
+
+        The import ends early when the store is unavailable or the server shuts down (503), when the token expires
+        (401), or when you send nothing for some minutes (408). If the last result has one of these statuses, continue
+        from the first line that has it.
+      security:
+        - oauth: ['plans:write']
+      parameters:
+        - name: existing
+          in: query
+          description: >-
+            How to treat an existing plan that differs: `keep` it and return 409 for the line, or `replace` it.
+          schema: { type: string, enum: [keep, replace], default: keep }
+        - name: hasToken
+          in: query
+          description: >-
+            Whether the response ends with an `ImportToken`, also if the import ends early. If that line is missing, the
+            connection was lost.
+          schema: { type: boolean, default: false }
+        - $ref: '#/components/parameters/OnBehalfOf'
+        - $ref: '#/components/parameters/ChangeReason'
+        - name: Prefer
+          in: header
+          description: With `handling=strict` (RFC 7240), refuses the same plans as a strict write.
+          schema: { type: string, maxLength: 1024 }
+          example: handling=strict
+      requestBody:
+        required: true
+        content:
+          application/x-ndjson:
+            schema:
+              anyOf:
+                - { type: string, title: the whole text, description: 'Lines, each with one of the following.' }
+                - $ref: '#/components/schemas/Plan'
+                - $ref: '#/components/schemas/PlanAtRevision'
+                - $ref: '#/components/schemas/PlanDeletion'
+      responses:
+        '200':
+          description: One result per line.
+          headers:
+            Preference-Applied: { $ref: '#/components/headers/PreferenceApplied' }
+          content:
+            application/x-ndjson:
+              schema:
+                anyOf:
+                  - $ref: '#/components/schemas/ImportLine'
+                  - $ref: '#/components/schemas/ImportToken'
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/exports:
+    get:
+      operationId: exportPlans
+      tags: [plans]
+      summary: Export plans
+      description: |
+        Streams every plan that the caller may see, one per line (NDJSON), in a form that `importPlans` accepts. Plans
+        that change during the export may be left out. For a complete copy, read all changes after the `Change-Token`
+        of the response next (`changes`).
+
+        Add `hasMarks=true` to be able to resume: marks between the plans then have a `token`, and the last line has
+        `complete`, or `problem` if the export failed. To resume, send the last token as `from`. Without marks, the
+        connection breaks if the export fails, which clients and proxies cannot detect with HTTP/1.0.
+      security:
+        - oauth: ['plans:read']
+      parameters:
+        - name: hasMarks
+          in: query
+          description: Whether to add progress marks between the plans and at the end.
+          schema: { type: boolean, default: false }
+        - name: hasRevisions
+          in: query
+          description: >-
+            Whether each line also has the revision of its plan. If you import such a line after an edit, it overwrites
+            nobody else's change.
+          schema: { type: boolean, default: false }
+        - name: from
+          in: query
+          description: Resumes an export after the mark with this token.
+          schema: { $ref: '#/components/schemas/Position' }
+          example: '1511222400000000.1511222300000000'
+      responses:
+        '200':
+          description: The plans, the least recently changed first.
+          headers:
+            Change-Token:
+              description: The position to continue from with `changes`.
+              required: true
+              schema: { $ref: '#/components/schemas/Position' }
+          content:
+            application/x-ndjson:
+              schema: { $ref: '#/components/schemas/ExportLine' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /livez:
+    get:
+      operationId: getLiveness
+      tags: [operations]
+      summary: Check liveness
+      description: Returns 200 as long as the process runs, even if its dependencies are down.
+      security: []
+      responses:
+        '200':
+          description: The process is running.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Health' }
+        '400': { $ref: '#/components/responses/MalformedHeader' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+
+  /readyz:
+    get:
+      operationId: getReadiness
+      tags: [operations]
+      summary: Check readiness
+      description: >-
+        Returns 200 if the process can serve requests. To become ready, it needs Redis. It then stays ready while engines
+        are down, because some requests still work: searches without Redis, and writes without Elasticsearch.
+      security: []
+      responses:
+        '200':
+          description: Ready.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Health' }
+        '400': { $ref: '#/components/responses/MalformedHeader' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '503': { $ref: '#/components/responses/NotReady' }
+
+  /metrics:
+    get:
+      operationId: getMetrics
+      tags: [operations]
+      summary: Get metrics
+      description: Returns the metrics of this process in the Prometheus text format.
+      security: []
+      responses:
+        '200':
+          description: The metrics.
+          content:
+            text/plain; version=0.0.4:
+              schema: { $ref: '#/components/schemas/Metrics' }
+        '400': { $ref: '#/components/responses/MalformedHeader' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+
+components:
+  securitySchemes:
+    oauth:
+      type: oauth2
+      description: >-
+        Send a JWT access token (RFC 9068) as `Authorization: Bearer TOKEN`. Its scopes decide which operations are
+        allowed, its organisation which plans. If a token is rejected, `detail` says why. Get it from the issuer of your
+        installation, whose addresses are in `/openapi.json` there.
+      flows:
+        authorizationCode:
+          authorizationUrl: /oauth/auth
+          tokenUrl: /oauth/token
+          scopes: &scopes
+            plans:read: Read plans.
+            plans:write: Create, change and delete plans.
+            plans:admin: Cross the borders of organisations, and run the pipeline.
+        clientCredentials:
+          tokenUrl: /oauth/token
+          scopes: *scopes
+
+  parameters:
+    PlanId:
+      name: objectId
+      in: path
+      required: true
+      description: The plan's `objectId`, percent-encoded.
+      schema: { $ref: '#/components/schemas/ObjectId' }
+    ObjectId:
+      name: objectId
+      in: path
+      required: true
+      description: The object's `objectId`, percent-encoded.
+      schema: { $ref: '#/components/schemas/ObjectId' }
+    Revision:
+      name: revision
+      in: path
+      required: true
+      description: The number of the revision.
+      schema: { $ref: '#/components/schemas/RevisionNumber' }
+    DeadLetterId:
+      name: deadLetterId
+      in: path
+      required: true
+      description: The id of the dead letter.
+      schema: { $ref: '#/components/schemas/DeadLetterId' }
+    DeadLetterQueue:
+      name: queue
+      in: query
+      description: Only dead letters of this queue.
+      schema: { $ref: '#/components/schemas/WorkQueue' }
+    ChangeToken:
+      name: Change-Token
+      in: header
+      description: >-
+        The `Change-Token` of an earlier write. The response then includes that write, or is 503 if that takes too
+        long.
+      schema: { $ref: '#/components/schemas/Position' }
+      example: '1511222400000000'
+    Limit:
+      name: limit
+      in: query
+      description: Maximum number of items in a page.
+      schema: { type: integer, minimum: 1, maximum: 100, default: 20 }
+      example: 20
+    Cursor:
+      name: cursor
+      in: query
+      description: The `cursor` of the previous page. Or follow its `Link`, which is the whole request.
+      schema: { $ref: '#/components/schemas/Position' }
+    CacheControl:
+      name: Cache-Control
+      in: header
+      description: Send `no-cache` or `max-age=0` to bypass the server's cache. Other directives are ignored.
+      schema: { type: string, maxLength: 1024 }
+      example: no-cache
+    Since:
+      name: since
+      in: query
+      description: >-
+        The position to continue after: a `Change-Token`, the `position` of a change or the id of an event. Omit it to
+        start with the oldest change that is still kept; earlier ones are missing, so begin a copy of the plans with
+        `exportPlans`. A position that is too old returns 410.
+      schema: { $ref: '#/components/schemas/Position' }
+      example: '1511222400000000'
+    ChangesLimit:
+      name: limit
+      in: query
+      description: Maximum number of changes in a page. Pages with large changes are shorter.
+      schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }
+    LastEventId:
+      name: Last-Event-ID
+      in: header
+      description: The id of the last event received. Takes precedence over `since`. Only for event streams.
+      schema: { $ref: '#/components/schemas/Position' }
+      example: '1511222400000000'
+    IdempotencyKey:
+      name: Idempotency-Key
+      in: header
+      description: >-
+        A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same
+        key and body returns the first response instead of creating another plan. The same key with another body
+        returns 422.
+      schema: { type: string, minLength: 1, maxLength: 255 }
+      example: 8e03978e-40d5-43e8-bc93-6894a57f9324
+    ChangeIdempotencyKey:
+      name: Idempotency-Key
+      in: header
+      description: >-
+        A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, the same request with the
+        same key and conditions returns the first response, and changes nothing. Another change of the plan with this key
+        is made as if it had none, and the key then stands for that one.
+      schema: { type: string }
+      example: 8e03978e-40d5-43e8-bc93-6894a57f9324
+    OnBehalfOf:
+      name: On-Behalf-Of
+      in: header
+      description: >-
+        The person for whom you make this change, such as a user of your portal. The history shows it as `statedByClient`,
+        next to the subject of the token. It gives no access to anything.
+      schema: { $ref: '#/components/schemas/HeaderText' }
+      example: Jo%C3%ABlle Baker
+    ChangeReason:
+      name: Change-Reason
+      in: header
+      description: Why you make this change. The history shows it as `statedByClient`.
+      schema: { $ref: '#/components/schemas/HeaderText' }
+      example: The insurer has corrected its price list
+    Prefer:
+      name: Prefer
+      in: header
+      description: >-
+        Preferences (RFC 7240). `wait=N` waits up to N seconds, at most 30, until the write is searchable;
+        `Indexing-State` has the result. The wait ends early if the server is shutting down or too many requests are
+        waiting. `return=minimal` omits the response body. `handling=strict` also refuses what is probably a mistake: a
+        `state` that does not exist, and a `validTo` before `validFrom`. Other writes accept it, so that you can always
+        send back what is stored.
+      schema: { type: string, maxLength: 1024 }
+      example: wait=5
+    IfMatch:
+      name: If-Match
+      in: header
+      description: >-
+        One or more entity tags, or `*` for any. The request succeeds only if the plan's current `ETag` is among them;
+        otherwise it returns 412. Changing an existing plan without this header returns 428.
+      schema: { $ref: '#/components/schemas/EntityTags' }
+      example: '"1511222400000000"'
+    RequiredIfMatch:
+      name: If-Match
+      in: header
+      required: true
+      description: >-
+        The `ETag` of the plan that you have read, or several, or `*` for any. If the plan has another one now, the
+        request returns 412. Without this header, it returns 428.
+      schema: { $ref: '#/components/schemas/EntityTags' }
+    IfNoneMatch:
+      name: If-None-Match
+      in: header
+      description: >-
+        One or more entity tags, or `*` for any. A read returns 304 if the plan's current `ETag` is among them. `PUT`
+        with `*` only creates.
+      schema: { $ref: '#/components/schemas/EntityTags' }
+      example: '"1511222400000000"'
+
+  headers:
+    ETag:
+      description: >-
+        Identifies the current revision of the plan. Send it in `If-Match` to change the plan, or in `If-None-Match`
+        to check for changes.
+      required: true
+      schema: { $ref: '#/components/schemas/EntityTag' }
+    ChangeToken:
+      description: >-
+        Identifies this write. Send it with a read or search to include the write, or pass it to `changes` as `since`.
+      required: true
+      schema: { $ref: '#/components/schemas/Position' }
+    IdempotencyReplayed:
+      description: Present if this is the stored response to an earlier request with the same `Idempotency-Key`.
+      schema: { type: boolean, const: true }
+    IndexingState:
+      description: 'Whether the write is searchable yet. Only with `Prefer: wait=N`.'
+      schema: { type: string, enum: [pending, searchable, failed] }
+    PreferenceApplied:
+      description: The preferences that were applied (RFC 7240).
+      schema: { type: string }
+    Link:
+      description: The plan that contains the object (RFC 8288).
+      required: true
+      schema: { type: string }
+    NextLink:
+      description: The next page, as `rel="next"` (RFC 8288), relative to the address of the request. Absent on the last page.
+      schema: { type: string }
+    Location:
+      description: The path of the new plan.
+      required: true
+      schema: { type: string, format: uri-reference }
+    CacheControl:
+      description: Clients may cache the response, but must revalidate it before use.
+      required: true
+      schema: { type: string, const: 'private, no-cache' }
+    CacheStatus:
+      description: >-
+        Whether the response came from the server's cache (`hit`) or from the store (`fwd`, with the reason). A
+        negative `ttl` means that the store is unreachable and that the plan may be that many seconds out of date.
+      required: true
+      schema: { type: string, pattern: '^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$' }
+    Age:
+      description: Seconds since the plan was last known to be current. Absent if it is current.
+      schema: { type: integer, format: int64, minimum: 0 }
+    RetryAfter:
+      description: Seconds to wait before retrying.
+      required: true
+      schema: { type: integer, format: int64, minimum: 1 }
+    RateLimit:
+      description: >-
+        How many requests your organisation has left in this minute (`r`), and how many seconds are left of it (`t`).
+        Every answer to a request with a token has it.
+      schema: { type: string }
+      example: '"org";r=599988;t=42'
+    RateLimitPolicy:
+      description: How many requests your organisation may send (`q`) in a number of seconds (`w`).
+      schema: { type: string }
+      example: '"org";q=600000;w=60'
+    WWWAuthenticate:
+      description: The authentication scheme and the error (RFC 6750).
+      required: true
+      schema: { type: string }
+    Accept:
+      description: The media types that this operation accepts.
+      schema: { type: string }
+
+  responses:
+    Malformed:
+      description: >-
+        The request is malformed: an invalid or unknown parameter, a header that is too long, or a body that is not
+        valid JSON. `detail` says where.
+      content: &problem
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
+      x-problems: [malformed-body, malformed-parameter]
+    MalformedOrForeignCursor:
+      description: The request is malformed, or the `cursor` belongs to another search or caller.
+      content: *problem
+      x-problems: [malformed-body, malformed-parameter, foreign-cursor]
+    CursorExpired:
+      description: The `cursor` has expired. Start the search again without one.
+      content: *problem
+      x-problems: [cursor-expired]
+    MalformedHeader:
+      description: A header is too long, or the request has query parameters, which this operation does not take.
+      content: *problem
+      x-problems: [malformed-parameter]
+    BodyTimeout:
+      description: The body did not arrive in time. The connection is closed; retry.
+      content: *problem
+      x-problems: [body-timeout]
+    Unauthenticated:
+      description: The bearer token is missing, expired or invalid.
+      headers:
+        WWW-Authenticate: { $ref: '#/components/headers/WWWAuthenticate' }
+      content: *problem
+      x-problems: [unauthenticated, invalid-token]
+    Forbidden:
+      description: The token lacks a scope, names no organisation, or belongs to another one.
+      headers:
+        WWW-Authenticate:
+          description: The scope that is missing (RFC 6750).
+          schema: { type: string }
+      content: *problem
+      x-problems: [insufficient-scope, foreign-org]
+    NotFound:
+      description: Not found, or not visible to the caller.
+      content: *problem
+      x-problems: [not-found]
+    NotAcceptable:
+      description: The operation supports none of the media types in `Accept`.
+      content: *problem
+      x-problems: [not-acceptable]
+    Conflict:
+      description: >-
+        The plan already exists (`already-exists`), or an `objectId` in it is already in use (`object-owned`);
+        `errors` lists which.
+      headers:
+        ETag:
+          description: The entity tag of the stored plan, if it is equal. A repeated request has succeeded before.
+          schema: { $ref: '#/components/schemas/EntityTag' }
+      content: *problem
+      x-problems: [already-exists, object-owned]
+    Owned:
+      description: An `objectId` in the plan is already in use by another plan; `errors` lists which.
+      content: *problem
+      x-problems: [object-owned]
+    OwnedOrFailedTest:
+      description: >-
+        An `objectId` in the plan is already in use by another plan; `errors` lists which. Or a `test` of the patch
+        failed.
+      content: *problem
+      x-problems: [object-owned, patch-test-failed]
+    OwnedOrContradicted:
+      description: >-
+        Later revisions have changed the same values, or there is nothing to go back to (`undo-conflict`); or an
+        `objectId` in the plan is now in use by another plan (`object-owned`). `errors` lists the places.
+      content: *problem
+      x-problems: [undo-conflict, object-owned]
+    Rebuilding:
+      description: Another rebuild is running.
+      headers:
+        Location:
+          description: The path of the running rebuild.
+          required: true
+          schema: { type: string, format: uri-reference }
+      content: *problem
+      x-problems: [rebuild-running]
+    Gone:
+      description: The position is too old, so changes would be missed. Read all plans again (`exportPlans`), then continue
+        from the `Change-Token` of the export.
+      content: *problem
+      x-problems: [too-old]
+    PreconditionFailed:
+      description: >-
+        The plan has changed since you read it: read it again and retry with its current `ETag`. Or it already exists,
+        and `If-None-Match: *` only creates.
+      headers:
+        ETag:
+          description: The current entity tag of the plan.
+          schema: { $ref: '#/components/schemas/EntityTag' }
+      content: *problem
+      x-problems: [precondition-failed]
+    TooLarge:
+      description: The body, or the resulting plan, exceeds the size limit.
+      content: *problem
+      x-problems: [body-too-large]
+    UnsupportedMediaType:
+      description: >-
+        The `Content-Type` is missing or not supported by this operation, or the body has a `Content-Encoding`.
+      headers:
+        Accept-Encoding:
+          description: '`identity`, if the body has a `Content-Encoding`.'
+          schema: { type: string }
+        Accept: { $ref: '#/components/headers/Accept' }
+        Accept-Post:
+          description: The media types that `POST` accepts.
+          schema: { type: string }
+        Accept-Patch:
+          description: The media types that `PATCH` accepts (RFC 5789).
+          schema: { type: string }
+      content: *problem
+      x-problems: [unsupported-media-type]
+    Invalid:
+      description: The body does not match the schema. `errors` lists what to fix.
+      content: *problem
+      x-problems: [invalid-body]
+    InvalidOrReused:
+      description: >-
+        The body does not match the schema; `errors` lists what to fix. Or the `Idempotency-Key` was used with another
+        body.
+      content: *problem
+      x-problems: [invalid-body, idempotency-key-reused]
+    InvalidResult:
+      description: The patch is invalid, cannot be applied, or would make the plan invalid; `detail` says why.
+      content: *problem
+      x-problems: [invalid-body, patch-not-applicable, invalid-result]
+    InvalidWithoutChange:
+      description: Without this change, the plan would be invalid; `errors` says why.
+      content: *problem
+      x-problems: [invalid-result]
+    PreconditionRequired:
+      description: The request needs `If-Match` with the plan's current `ETag`.
+      content: *problem
+      x-problems: [precondition-required]
+    TooManyRequests:
+      description: >-
+        Your organisation has too many of these requests open, or has sent too many in this minute. Retry after
+        `Retry-After` seconds.
+      headers:
+        Retry-After: { $ref: '#/components/headers/RetryAfter' }
+        RateLimit: { $ref: '#/components/headers/RateLimit' }
+        RateLimit-Policy: { $ref: '#/components/headers/RateLimitPolicy' }
+      content: *problem
+      x-problems: [too-many-requests]
+    Unavailable:
+      description: Temporarily unavailable. Retry after `Retry-After` seconds.
+      headers:
+        Retry-After: { $ref: '#/components/headers/RetryAfter' }
+      content: *problem
+      x-problems: [unavailable]
+    UnavailableOrUnknown:
+      description: >-
+        Temporarily unavailable. With `unavailable`, nothing was changed: retry. With `outcome-unknown`, the write may
+        have succeeded: retry with the same `Idempotency-Key`, or read the plan before you retry.
+      headers:
+        Retry-After: { $ref: '#/components/headers/RetryAfter' }
+      content: *problem
+      x-problems: [unavailable, outcome-unknown]
+    NotReady:
+      description: Not ready. Send requests to another instance.
+      headers:
+        Retry-After: { $ref: '#/components/headers/RetryAfter' }
+      content: *problem
+      x-problems: [unavailable, stopping]
+
+  schemas:
+    ObjectId:
+      type: string
+      minLength: 1
+      maxLength: 128
+      pattern: '^(?!\.{1,2}$)[^\u0000-\u001F\u007F\uD800-\uDFFF\uFFFD]+$'
+      x-pattern-words: must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..
+      description: >-
+        Unique id of the object in the whole store, at most 128 characters (512 bytes of UTF-8). An id that another
+        plan uses is rejected with 409 `object-owned`; so is, for an hour, an id that another organisation has
+        removed.
+      example: 12xvxc345ssdsds-508
+      x-index: { type: keyword }
+    Position:
+      type: string
+      pattern: '^[A-Za-z0-9._~-]{1,2048}$'
+      x-pattern-words: must be 1 to 2048 letters, digits or . _ ~ -
+      description: An opaque position. Store and send it as it is; do not parse or compare it.
+      example: '1511222400000000'
+    HeaderText:
+      type: string
+      maxLength: 4096
+      # The percent-encoding of each character from U+0020 on except U+007F to U+009F, as UTF-8.
+      pattern: '^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$'
+      x-pattern-words: must have at most 500 characters, with % and those outside of ASCII percent-encoded as UTF-8
+      description: A text of at most 500 characters, as `encodeURIComponent` returns it. Only `%` and what is not ASCII must be encoded.
+    StatedByClient:
+      type: object
+      description: What the client that made the change has said about it. Nobody has checked it.
+      additionalProperties: false
+      properties:
+        onBehalfOf: { type: string, description: The person for whom it was made., example: Joëlle Baker }
+        reason: { type: string, example: The insurer has corrected its price list }
+    EntityTag:
+      type: string
+      pattern: '^"[A-Za-z0-9._~-]{1,64}"$'
+      description: A strong entity tag, including its quotes.
+      example: '"1511222400000000"'
+    EntityTags:
+      type: string
+      maxLength: 4096
+      # Written so that no text can be read in two ways, or refusing one would take for ever.
+      pattern: '^(?:\*|(?:(?:W/)?"[\x21\x23-\x7e\x80-\xff]*"[ \t]*)?(?:,[ \t]*(?:(?:W/)?"[\x21\x23-\x7e\x80-\xff]*"[ \t]*)?)*)$'
+      x-pattern-words: 'must be * or a list of entity tags in double quotes'
+      description: >-
+        A comma-separated list of entity tags, or `*`. The forms that compressing proxies give to an `ETag` count as the
+        original: `W/"1"` and `"1-gzip"` as `"1"`.
+    Org:
+      type: string
+      minLength: 1
+      maxLength: 255
+      pattern: '^[^\u0000-\u001F\u007F\uD800-\uDFFF]+$'
+      x-pattern-words: must not contain control characters or unpaired surrogates
+      description: The organisation that owns the plan. Must be the same in all objects of the plan.
+      example: example.com
+      x-index: { type: keyword }
+    Amount:
+      type: number
+      format: double
+      minimum: 0
+      description: An amount of money.
+      example: 23
+      x-index: { type: double }
+    Plan:
+      type: object
+      description: A benefit plan.
+      additionalProperties: false
+      required: [planCostShares, linkedPlanServices, _org, objectId, objectType, planType, creationDate]
+      x-index: { relation: plan, id: objectId }
+      example:
+        planCostShares: { deductible: 2000, _org: example.com, copay: 23, objectId: 1234vxc2324sdf-501, objectType: membercostshare }
+        linkedPlanServices:
+          - linkedService: { _org: example.com, objectId: 1234520xvc30asdf-502, objectType: service, name: Yearly physical }
+            planserviceCostShares: { deductible: 10, _org: example.com, copay: 0, objectId: 1234512xvc1314asdfs-503, objectType: membercostshare }
+            _org: example.com
+            objectId: 27283xvx9asdff-504
+            objectType: planservice
+          - linkedService: { _org: example.com, objectId: 1234520xvc30sfs-505, objectType: service, name: well baby }
+            planserviceCostShares: { deductible: 10, _org: example.com, copay: 175, objectId: 1234512xvc1314sdfsd-506, objectType: membercostshare }
+            _org: example.com
+            objectId: 27283xvx9sdf-507
+            objectType: planservice
+        _org: example.com
+        objectId: 12xvxc345ssdsds-508
+        objectType: plan
+        planType: inNetwork
+        creationDate: 12-12-2017
+      properties:
+        planCostShares:
+          $ref: '#/components/schemas/MemberCostShare'
+          x-index: { relation: planCostShare }
+        linkedPlanServices:
+          type: array
+          maxItems: 1000
+          items: { $ref: '#/components/schemas/PlanService' }
+          x-index: { relation: linkedPlanService }
+        _org: { $ref: '#/components/schemas/Org' }
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        objectType: { type: string, const: plan, x-index: { type: keyword } }
+        planType:
+          type: string
+          minLength: 1
+          maxLength: 64
+          pattern: '^[^\u0000-\u001F\u007F\uD800-\uDFFF]+$'
+          x-pattern-words: must not contain control characters or unpaired surrogates
+          example: inNetwork
+          x-index: { type: keyword }
+        creationDate: { $ref: '#/components/schemas/CalendarDate' }
+        planName:
+          type: string
+          minLength: 1
+          maxLength: 1000
+          pattern: '^[^\u0000-\u001F\u007F\uD800-\uDFFF]*$'
+          x-pattern-words: must not contain control characters or unpaired surrogates
+          description: Name of the plan. Search its words with `planName`, or sort by `planName.keyword`.
+          example: UHC Gold Standard
+          x-index: { type: text, fields: { keyword: { type: keyword } } }
+        issuer:
+          type: string
+          minLength: 1
+          maxLength: 255
+          pattern: '^[^\u0000-\u001F\u007F\uD800-\uDFFF]*$'
+          x-pattern-words: must not contain control characters or unpaired surrogates
+          description: The insurer.
+          example: UnitedHealthcare
+          x-index: { type: keyword }
+        planYear: { type: integer, minimum: 1900, maximum: 2999, example: 2026, x-index: { type: integer } }
+        validFrom: { $ref: '#/components/schemas/Day', description: First day of the plan., x-index: { type: date, format: yyyy-MM-dd } }
+        validTo: { $ref: '#/components/schemas/Day', description: Last day of the plan; absent if open., x-index: { type: date, format: yyyy-MM-dd } }
+        state: { $ref: '#/components/schemas/State' }
+        market: { $ref: '#/components/schemas/Label', description: 'Who can buy the plan: `Individual`, `Small Group` or `Large Group`.', example: Individual }
+        metalLevel: { $ref: '#/components/schemas/Label', description: 'As CMS writes it, such as `Gold` or `Expanded Bronze`.', example: Gold }
+        documents: { $ref: '#/components/schemas/Documents' }
+        attributes: { $ref: '#/components/schemas/Attributes' }
+        premiums:
+          type: array
+          maxItems: 500
+          description: What the plan costs a month, and where it is sold. One for each rating area, or several if the prices change during the year.
+          items: { $ref: '#/components/schemas/Premium' }
+        birthCost: { $ref: '#/components/schemas/Amount', description: 'What a member pays for a birth in the network, as the insurer has filed it.' }
+        diabetesCost: { $ref: '#/components/schemas/Amount', description: The same for a year of care for diabetes. }
+        fractureCost: { $ref: '#/components/schemas/Amount', description: The same for the treatment of a simple fracture. }
+        benefits:
+          type: array
+          maxItems: 1000
+          description: The services that the plan covers or excludes, with prices.
+          items: { $ref: '#/components/schemas/Benefit' }
+          x-index: { relation: benefit }
+    Premium:
+      type: object
+      description: What a plan costs a month in a rating area, before tax credits.
+      additionalProperties: false
+      required: [ratingArea]
+      example: { ratingArea: 11, counties: ['01001', '01051'], prices: { '0': 325.37, '21': 512.4, '25': 514.45 } }
+      properties:
+        ratingArea: { type: integer, minimum: 0, maximum: 9999, description: 'Its number in the state; 0 if the prices are the same everywhere.' }
+        counties:
+          type: array
+          maxItems: 400
+          description: The counties of the rating area in which the plan is sold everywhere.
+          items: { $ref: '#/components/schemas/County' }
+        zipCodes:
+          type: object
+          maxProperties: 400
+          description: Counties of which only a part belongs to the rating area or has the plan, with the ZIP codes of that part or how they begin.
+          example: { '31025': ['68048', '683'] }
+          propertyNames: { $ref: '#/components/schemas/County' }
+          additionalProperties:
+            type: array
+            minItems: 1
+            maxItems: 1000
+            items: { type: string, minLength: 1, maxLength: 5, pattern: '^[0-9]{1,5}$', x-pattern-words: must be one to five digits }
+        validFrom: { $ref: '#/components/schemas/Day', description: First day of the prices; absent if they hold as long as the plan. }
+        validTo: { $ref: '#/components/schemas/Day', description: Last day of the prices. }
+        prices: { $ref: '#/components/schemas/AgePrices', description: What one person pays a month. }
+        tobaccoPrices: { $ref: '#/components/schemas/AgePrices', description: 'What one person pays who uses tobacco, if that differs.' }
+        lastAge: { type: integer, minimum: 0, maximum: 99, description: 'The oldest age at which people can buy the plan, if there is one.' }
+        familyPrices:
+          type: object
+          description: What a whole family pays a month, if the plan has no prices by age.
+          additionalProperties: false
+          example: { adult: 28.5, couple: 57 }
+          properties:
+            adult: { $ref: '#/components/schemas/MonthlyPrice' }
+            couple: { $ref: '#/components/schemas/MonthlyPrice' }
+            adultAndOneChild: { $ref: '#/components/schemas/MonthlyPrice' }
+            adultAndTwoChildren: { $ref: '#/components/schemas/MonthlyPrice' }
+            adultAndThreeOrMoreChildren: { $ref: '#/components/schemas/MonthlyPrice' }
+            coupleAndOneChild: { $ref: '#/components/schemas/MonthlyPrice' }
+            coupleAndTwoChildren: { $ref: '#/components/schemas/MonthlyPrice' }
+            coupleAndThreeOrMoreChildren: { $ref: '#/components/schemas/MonthlyPrice' }
+    County: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits, description: FIPS code of a county. }
+    AgePrices:
+      type: object
+      maxProperties: 51
+      description: Prices by the age from which they hold, until the next one. People up to 14 pay the same, and so do those from 64 on.
+      example: { '0': 325.37, '21': 512.4, '25': 514.45 }
+      propertyNames: { type: string, minLength: 1, maxLength: 2, pattern: '^(0|1[5-9]|[2-5][0-9]|6[0-4])$', x-pattern-words: must be 0 or an age from 15 to 64 }
+      additionalProperties: { $ref: '#/components/schemas/MonthlyPrice' }
+    MonthlyPrice: { type: number, format: double, minimum: 0, maximum: 100000, description: Dollars a month. }
+    PlanService:
+      type: object
+      description: A service that the plan covers, with what the member pays for it.
+      additionalProperties: false
+      required: [linkedService, planserviceCostShares, _org, objectId, objectType]
+      x-index: { id: objectId }
+      properties:
+        linkedService:
+          $ref: '#/components/schemas/Service'
+          x-index: { relation: linkedService }
+        planserviceCostShares:
+          $ref: '#/components/schemas/MemberCostShare'
+          x-index: { relation: planserviceCostShare }
+        _org: { $ref: '#/components/schemas/Org' }
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        objectType: { type: string, const: planservice, x-index: { type: keyword } }
+    Service:
+      type: object
+      description: A medical service.
+      additionalProperties: false
+      required: [_org, objectId, objectType, name]
+      x-index: { id: objectId }
+      properties:
+        _org: { $ref: '#/components/schemas/Org' }
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        objectType: { type: string, const: service, x-index: { type: keyword } }
+        name:
+          type: string
+          minLength: 1
+          maxLength: 1000
+          pattern: '^[^\u0000-\u001F\u007F\uD800-\uDFFF]*$'
+          x-pattern-words: must not contain control characters or unpaired surrogates
+          description: Display name. Search its words with `name`, or sort by `name.keyword`.
+          example: Yearly physical
+          x-index: { type: text, fields: { keyword: { type: keyword } } }
+    MemberCostShare:
+      type: object
+      description: What the member pays.
+      additionalProperties: false
+      required: [deductible, _org, copay, objectId, objectType]
+      x-index: { id: objectId }
+      properties:
+        deductible: { $ref: '#/components/schemas/Amount' }
+        copay: { $ref: '#/components/schemas/Amount' }
+        _org: { $ref: '#/components/schemas/Org' }
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        objectType: { type: string, const: membercostshare, x-index: { type: keyword } }
+        familyDeductible: { $ref: '#/components/schemas/Amount', description: Deductible of a family. }
+        drugDeductible: { $ref: '#/components/schemas/Amount', description: 'Separate deductible for drugs: benefits whose `code` has the word `drugs`. If absent, `deductible` includes drugs.' }
+        familyDrugDeductible: { $ref: '#/components/schemas/Amount' }
+        outOfPocketLimit: { $ref: '#/components/schemas/Amount', description: The most that a member pays in a year. }
+        familyOutOfPocketLimit: { $ref: '#/components/schemas/Amount' }
+        otherTiers:
+          type: array
+          maxItems: 10
+          description: The same amounts outside the first network tier.
+          items: { $ref: '#/components/schemas/PlanTier' }
+    State:
+      type: string
+      pattern: '^[A-Z]{2}$'
+      maxLength: 2
+      x-pattern-words: must be two capital letters
+      description: US state or territory (USPS).
+      example: TX
+      x-index: { type: keyword }
+    Label:
+      type: string
+      minLength: 1
+      maxLength: 64
+      pattern: '^[^\u0000-\u001F\u007F\uD800-\uDFFF]+$'
+      x-pattern-words: must not contain control characters or unpaired surrogates
+      x-index: { type: keyword }
+    Tier:
+      type: string
+      minLength: 1
+      maxLength: 64
+      description: '`in-network-2`, `out-of-network`, `combined` (in and out of network together), or a name of your own.'
+      example: out-of-network
+    Documents:
+      type: object
+      maxProperties: 20
+      description: Addresses of documents by kind, such as `sbc` (summary of benefits and coverage), `brochure` and `formulary`.
+      example: { sbc: 'https://www.example.com/sbc.pdf' }
+      propertyNames: { type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z][A-Za-z0-9_-]*$', x-pattern-words: 'must start with a letter and contain only letters, digits, _ and -' }
+      additionalProperties:
+        type: string
+        maxLength: 2048
+        pattern: '^https?://[^\u0000-\u0020\u007F\uD800-\uDFFF]+$'
+        x-pattern-words: must be an address that begins with http:// or https://
+    Attributes:
+      type: object
+      maxProperties: 100
+      description: Your own properties of the plan.
+      example: { hsaEligible: 'Yes' }
+      propertyNames: { type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z][A-Za-z0-9_-]*$', x-pattern-words: 'must start with a letter and contain only letters, digits, _ and -' }
+      additionalProperties:
+        type: string
+        minLength: 1
+        maxLength: 1000
+        pattern: '^[^\uD800-\uDFFF]*$'
+        x-pattern-words: must not contain unpaired surrogates
+    PlanTier:
+      type: object
+      additionalProperties: false
+      required: [tier]
+      properties:
+        tier: { $ref: '#/components/schemas/Tier' }
+        deductible: { $ref: '#/components/schemas/Amount' }
+        familyDeductible: { $ref: '#/components/schemas/Amount' }
+        drugDeductible: { $ref: '#/components/schemas/Amount' }
+        familyDrugDeductible: { $ref: '#/components/schemas/Amount' }
+        outOfPocketLimit: { $ref: '#/components/schemas/Amount' }
+        familyOutOfPocketLimit: { $ref: '#/components/schemas/Amount' }
+    Benefit:
+      type: object
+      description: A service that the plan covers or excludes. Its price applies to the first network tier; `otherTiers` has the others.
+      additionalProperties: false
+      required: [_org, objectId, objectType, name, covered]
+      x-index: { id: objectId }
+      properties:
+        _org: { $ref: '#/components/schemas/Org' }
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        objectType: { type: string, const: benefit, x-index: { type: keyword } }
+        code:
+          type: string
+          maxLength: 64
+          pattern: '^[a-z0-9][a-z0-9-]*$'
+          x-pattern-words: must be small letters, digits and hyphens
+          description: The same for this service in every plan.
+          example: primary-care
+          x-index: { type: keyword }
+        name:
+          type: string
+          minLength: 1
+          maxLength: 1000
+          pattern: '^[^\u0000-\u001F\u007F\uD800-\uDFFF]*$'
+          x-pattern-words: must not contain control characters or unpaired surrogates
+          description: Display name.
+          example: Primary Care Visit to Treat an Injury or Illness
+          x-index: { type: text, fields: { keyword: { type: keyword } } }
+        covered: { type: boolean, x-index: { type: boolean } }
+        copay: { $ref: '#/components/schemas/Amount', description: 'Fixed amount that the member pays. 0 only if the service is free, at least after the deductible.' }
+        coinsurance: { $ref: '#/components/schemas/Coinsurance' }
+        per: { $ref: '#/components/schemas/Per' }
+        deductibleApplies: { $ref: '#/components/schemas/DeductibleApplies' }
+        text: { $ref: '#/components/schemas/PriceText' }
+        otherTiers:
+          type: array
+          maxItems: 10
+          items: { $ref: '#/components/schemas/BenefitTier' }
+        limit:
+          type: object
+          description: How much of the service is covered.
+          additionalProperties: false
+          required: [quantity, unit, period]
+          example: { quantity: 30, unit: visit, period: year }
+          properties:
+            quantity: { type: number, format: double, minimum: 0 }
+            unit: { type: string, minLength: 1, maxLength: 64 }
+            period: { type: string, minLength: 1, maxLength: 64 }
+        exclusions: { type: string, maxLength: 20000 }
+        notes: { type: string, maxLength: 20000 }
+    BenefitTier:
+      type: object
+      additionalProperties: false
+      required: [tier]
+      properties:
+        tier: { $ref: '#/components/schemas/Tier' }
+        copay: { $ref: '#/components/schemas/Amount' }
+        coinsurance: { $ref: '#/components/schemas/Coinsurance' }
+        per: { $ref: '#/components/schemas/Per' }
+        deductibleApplies: { $ref: '#/components/schemas/DeductibleApplies' }
+        text: { $ref: '#/components/schemas/PriceText' }
+    Coinsurance:
+      type: number
+      format: double
+      minimum: 0
+      maximum: 1
+      description: Share of the price that the member pays; 0.25 is 25 %.
+      example: 0.25
+      x-index: { type: double }
+    Per: { type: string, enum: [visit, day, stay, prescription], description: What one copay is for. Absent if the source does not say. }
+    DeductibleApplies:
+      type: string
+      enum: ['no', first, also]
+      description: >-
+        `no`: the deductible does not apply. `first`: the member pays the full price until the deductible is met, then this
+        price. `also`: the member pays the copay, and the rest of the price counts towards the deductible.
+      x-index: { type: keyword }
+    PriceText: { type: string, minLength: 1, maxLength: 1000, description: 'The price as the source writes it, word for word.' }
+    CalendarDate:
+      type: string
+      minLength: 10
+      maxLength: 10
+      description: A valid date as `MM-dd-yyyy` or `yyyy-MM-dd`. Returned as sent.
+      example: 12-12-2017
+      anyOf:
+        - type: string
+          title: MM-dd-yyyy
+          pattern: '^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$'
+        - type: string
+          title: yyyy-MM-dd
+          pattern: '^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$'
+      x-index: { type: date, format: 'MM-dd-yyyy||yyyy-MM-dd' }
+    Day:
+      type: string
+      pattern: '^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$'
+      x-pattern-words: must be a valid date in the form yyyy-MM-dd
+    Words:
+      type: string
+      minLength: 1
+      maxLength: 256
+      pattern: '^[^\u0000-\u001F\u007F\uD800-\uDFFF]+$'
+      x-pattern-words: must not contain control characters or unpaired surrogates
+    PlanObject:
+      description: Any object in a plan.
+      anyOf:
+        - $ref: '#/components/schemas/Plan'
+        - $ref: '#/components/schemas/PlanService'
+        - $ref: '#/components/schemas/Service'
+        - $ref: '#/components/schemas/MemberCostShare'
+        - $ref: '#/components/schemas/Benefit'
+    PlanMerge:
+      type: object
+      description: A partial plan. Objects are matched by `objectId`.
+      additionalProperties: true
+      example: { objectId: 12xvxc345ssdsds-508, planType: outOfNetwork }
+    MergePatch:
+      type: object
+      description: JSON Merge Patch (RFC 7396). Null removes a property. A list replaces the whole one.
+      additionalProperties: true
+      example: { planType: outOfNetwork }
+      # Only the types, which clients need. Whether the result is a valid plan, `Plan` decides.
+      properties:
+        planType: { type: [string, 'null'] }
+        creationDate: { type: [string, 'null'] }
+        planName: { type: [string, 'null'] }
+        issuer: { type: [string, 'null'] }
+        planYear: { type: [integer, 'null'] }
+        validFrom: { type: [string, 'null'] }
+        validTo: { type: [string, 'null'] }
+        state: { type: [string, 'null'] }
+        market: { type: [string, 'null'] }
+        metalLevel: { type: [string, 'null'] }
+        documents: { type: [object, 'null'], additionalProperties: { type: [string, 'null'] } }
+        attributes: { type: [object, 'null'], additionalProperties: { type: [string, 'null'] } }
+        premiums: { type: [array, 'null'], maxItems: 1000, items: { type: object, additionalProperties: true } }
+        birthCost: { type: [number, 'null'], format: double }
+        diabetesCost: { type: [number, 'null'], format: double }
+        fractureCost: { type: [number, 'null'], format: double }
+        planCostShares: { type: [object, 'null'], additionalProperties: true }
+        linkedPlanServices: { type: [array, 'null'], maxItems: 1000, items: { type: object, additionalProperties: true } }
+        benefits: { type: [array, 'null'], maxItems: 1000, items: { type: object, additionalProperties: true } }
+    JsonPatch:
+      type: array
+      description: JSON Patch (RFC 6902).
+      maxItems: 1000
+      items:
+        anyOf:
+          - title: add, replace or test
+            type: object
+            required: [op, path, value]
+            properties:
+              op: { type: string, enum: [add, replace, test] }
+              path: { $ref: '#/components/schemas/JsonPointer' }
+              value: { description: Any JSON value. }
+          - title: remove
+            type: object
+            required: [op, path]
+            properties:
+              op: { type: string, const: remove }
+              path: { $ref: '#/components/schemas/JsonPointer' }
+          - title: move or copy
+            type: object
+            required: [op, from, path]
+            properties:
+              op: { type: string, enum: [move, copy] }
+              from: { $ref: '#/components/schemas/JsonPointer' }
+              path: { $ref: '#/components/schemas/JsonPointer' }
+      example: [{ op: replace, path: /planType, value: outOfNetwork }]
+    JsonPointer:
+      type: string
+      maxLength: 4096
+      pattern: '^(?:/(?:[^~/]|~[01])*)*$'
+      x-pattern-words: must be a JSON pointer, empty or beginning with / (RFC 6901)
+      description: JSON Pointer (RFC 6901).
+      example: /planType
+    ImportLine:
+      description: The result of one line of an import.
+      oneOf:
+        - title: written
+          type: object
+          additionalProperties: false
+          required: [line, objectId, status, etag, outcome]
+          properties:
+            line: { $ref: '#/components/schemas/LineNumber' }
+            objectId: { $ref: '#/components/schemas/ObjectId' }
+            status: { type: integer, enum: [200, 201] }
+            etag: { $ref: '#/components/schemas/EntityTag' }
+            outcome: { type: string, enum: [created, replaced, unchanged] }
+        - title: deleted
+          type: object
+          additionalProperties: false
+          required: [line, objectId, status, outcome]
+          properties:
+            line: { $ref: '#/components/schemas/LineNumber' }
+            objectId: { $ref: '#/components/schemas/ObjectId' }
+            status: { type: integer, const: 204 }
+            outcome: { type: string, enum: [deleted, unchanged], description: '`unchanged` if there is no such plan.' }
+        - title: failed
+          type: object
+          additionalProperties: false
+          required: [line, status, problem]
+          properties:
+            line: { $ref: '#/components/schemas/LineNumber' }
+            objectId:
+              $ref: '#/components/schemas/ObjectId'
+              description: Absent if the line is not a valid plan.
+            status: { type: integer, enum: [400, 401, 403, 408, 409, 412, 413, 422, 503] }
+            problem: { $ref: '#/components/schemas/Problem' }
+    ImportToken:
+      type: object
+      description: The last line of the response to an import. Only with `hasToken=true`.
+      additionalProperties: false
+      required: [token]
+      properties:
+        token:
+          $ref: '#/components/schemas/Position'
+          description: >-
+            The `Change-Token` of the import: it covers every line that was written, or was `unchanged`.
+    ExportLine:
+      description: A line of an export.
+      anyOf:
+        - $ref: '#/components/schemas/Plan'
+        - $ref: '#/components/schemas/PlanAtRevision'
+        - $ref: '#/components/schemas/ExportMark'
+    PlanAtRevision:
+      type: object
+      description: A plan and its revision. Exports have it only with `hasRevisions=true`.
+      additionalProperties: false
+      required: [revision, plan]
+      properties:
+        revision:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 9007199254740991
+          description: >-
+            The entity tag of the plan is this number in quotes. In an import, 0 means that the plan must not exist yet.
+          example: 1511222400000000
+        plan: { $ref: '#/components/schemas/Plan' }
+    PlanDeletion:
+      type: object
+      description: A line of an import that deletes a plan if it still has this revision.
+      additionalProperties: false
+      required: [revision, delete]
+      example: { revision: 1511222400000000, delete: 12xvxc345ssdsds-508 }
+      properties:
+        revision: { $ref: '#/components/schemas/RevisionNumber' }
+        delete: { $ref: '#/components/schemas/ObjectId' }
+    ExportMark:
+      type: object
+      description: Progress of the export. Only with `hasMarks=true`.
+      additionalProperties: false
+      required: [token]
+      properties:
+        token: { $ref: '#/components/schemas/Position' }
+        complete: { type: boolean, description: Always true. The export is complete. }
+        problem: { $ref: '#/components/schemas/Problem' }
+    LineNumber:
+      type: integer
+      format: int64
+      minimum: 1
+      description: Line number in the request, starting at 1. Blank lines count.
+    Indexing:
+      type: object
+      additionalProperties: false
+      required: [objectId, committed, searchable, state]
+      properties:
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        committed:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The latest revision of the plan, including its deletion.
+        searchable:
+          type: integer
+          format: int64
+          minimum: 0
+          description: >-
+            The revision that searches find; 0 if there is none, or while the plan's documents are being repaired.
+        state:
+          type: string
+          enum: [pending, searchable, failed]
+          description: >-
+            `pending`: not searchable yet. `searchable`: searches find the latest revision. `failed`: the index
+            rejected the plan; see `reason`, then correct the plan and write it again.
+        reason:
+          type: string
+          description: Why the index rejected the plan.
+        timeline:
+          $ref: '#/components/schemas/Timeline'
+        traceId:
+          type: string
+          pattern: '^[0-9a-f]{32}$'
+          description: The trace id (W3C Trace Context) of the request that wrote the latest revision.
+    Timeline:
+      type: object
+      description: >-
+        When the latest revision reached each stage. Stages that it has not reached, or whose time is unknown, are
+        absent.
+      additionalProperties: false
+      properties:
+        committed: { type: string, format: date-time, description: Durably stored. }
+        relayed: { type: string, format: date-time, description: Announced to the message broker. }
+        delivered: { type: string, format: date-time, description: Received by a consumer. }
+        indexed: { type: string, format: date-time, description: Written to the search index. }
+        searchable: { type: string, format: date-time, description: Found by searches. }
+    RevisionNumber:
+      type: integer
+      format: int64
+      minimum: 1
+      maximum: 9007199254740991
+      description: Increases with every write of an organisation. Do not compare revisions of different organisations.
+      example: 1511222400000000
+    PlanPage:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items:
+          type: array
+          maxItems: 100
+          items: { $ref: '#/components/schemas/PlanSummary' }
+        cursor: { $ref: '#/components/schemas/NextCursor' }
+        total: { type: integer, format: int64, minimum: 0, description: The number of all matching plans. Only with `include=total`. }
+        unmatched:
+          type: array
+          description: >-
+            Only if no plan matches: the parameters that match none even alone. If it is empty, each matches some plans, but
+            no plan matches all. `org` means that the organisation has no plans.
+          maxItems: 50
+          items: { type: string }
+          example: [service]
+        needsZipCode:
+          type: boolean
+          description: >-
+            True on the first page of a `county` without `zipCode` if some plans are sold only in a part of it, or at other
+            prices there.
+        facets:
+          type: object
+          description: The most frequent values by field. Only with `facets`.
+          additionalProperties: false
+          properties:
+            planYear: { $ref: '#/components/schemas/FacetValues' }
+            state: { $ref: '#/components/schemas/FacetValues' }
+            market: { $ref: '#/components/schemas/FacetValues' }
+            metalLevel: { $ref: '#/components/schemas/FacetValues' }
+            issuer: { $ref: '#/components/schemas/FacetValues' }
+            planType: { $ref: '#/components/schemas/FacetValues' }
+    NextCursor:
+      type: string
+      description: The `cursor` of the next page, for the otherwise unchanged request. Absent on the last page.
+    FacetValues:
+      type: array
+      maxItems: 50
+      items:
+        type: object
+        additionalProperties: false
+        required: [value, count]
+        properties:
+          value: { type: string, example: Gold }
+          count: { type: integer, format: int64, minimum: 1 }
+    Suggestions:
+      type: object
+      additionalProperties: false
+      required: [serviceNames, planTypes]
+      properties:
+        serviceNames:
+          type: array
+          maxItems: 20
+          items: { type: string }
+          example: [Yearly physical]
+        planTypes:
+          type: array
+          maxItems: 20
+          items: { type: string }
+          example: [inNetwork]
+        services:
+          type: array
+          description: Only with `include=meant`. List the plans that cover one by its code in `service`, or without a code by `serviceName`.
+          maxItems: 20
+          items:
+            type: object
+            additionalProperties: false
+            required: [name]
+            properties:
+              code: { type: string, example: primary-care }
+              name: { type: string, example: Primary care visit }
+        planNames:
+          type: array
+          description: Only with `include=meant`. Names of plans that `q` finds by their name, insurer or id.
+          maxItems: 20
+          items: { type: string, example: UHC Gold Standard }
+    PlanSummary:
+      type: object
+      additionalProperties: false
+      required: [objectId, _org, planType, creationDate, revision, etag]
+      properties:
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        _org: { $ref: '#/components/schemas/Org' }
+        planType: { type: string }
+        creationDate: { $ref: '#/components/schemas/CalendarDate' }
+        revision: { $ref: '#/components/schemas/RevisionNumber' }
+        etag:
+          $ref: '#/components/schemas/EntityTag'
+          description: The `ETag` of this revision, or of `plan`. Send it in `If-Match` to change the plan.
+        planName: { type: string, example: UHC Gold Standard }
+        issuer: { type: string, example: UnitedHealthcare }
+        planYear: { type: integer, minimum: 1900, maximum: 2999, example: 2026 }
+        state: { type: string, example: TX }
+        metalLevel: { type: string, example: Gold }
+        deductible: { $ref: '#/components/schemas/Amount', description: Only if the list is sorted by it. }
+        outOfPocketLimit: { $ref: '#/components/schemas/Amount', description: Only if the list is sorted by it. }
+        serviceCopay:
+          $ref: '#/components/schemas/Amount'
+          description: >-
+            The copay of the selected service. Only if the list is sorted by it, and the service has one. The next two say
+            what else the member pays.
+        coinsurance:
+          $ref: '#/components/schemas/Coinsurance'
+          description: The share of the price that the member pays for this service, in addition to a copay. Only with this sort.
+        deductibleApplies:
+          $ref: '#/components/schemas/DeductibleApplies'
+          description: >-
+            Whether the member pays the deductible before this price. Absent if the source does not say. Only with this sort.
+        premium: { $ref: '#/components/schemas/Amount', description: 'What the people of `age` and `tobaccoAge` pay a month, before tax credits.' }
+        yearWithoutCare: { $ref: '#/components/schemas/Amount', description: 'Twelve premiums. Like the next two, only with `age`.' }
+        yearWithDiabetes: { $ref: '#/components/schemas/Amount', description: 'Twelve premiums, and the `diabetesCost` of one person.' }
+        yearAtMost: { $ref: '#/components/schemas/Amount', description: 'Twelve premiums, and the most that the member or the family pays for care in the network.' }
+        plan: { $ref: '#/components/schemas/Plan', description: Only with `include=plan`. }
+        highlights:
+          type: array
+          description: Up to three names of matching services, as HTML with the matching words in `<em>`. Only with `q`.
+          maxItems: 3
+          items: { type: string }
+          example: ['<em>Yearly</em> physical']
+    RevisionPage:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items:
+          type: array
+          maxItems: 100
+          items: { $ref: '#/components/schemas/RevisionSummary' }
+        cursor: { $ref: '#/components/schemas/NextCursor' }
+    RevisionSummary:
+      type: object
+      additionalProperties: false
+      required: [revision, operation, at, actor, _org]
+      properties:
+        revision: { $ref: '#/components/schemas/RevisionNumber' }
+        operation: { $ref: '#/components/schemas/RevisionOperation' }
+        at: { type: string, format: date-time }
+        actor: { $ref: '#/components/schemas/Actor' }
+        statedByClient: { $ref: '#/components/schemas/StatedByClient' }
+        _org: { $ref: '#/components/schemas/RevisionOrg' }
+    Revision:
+      type: object
+      additionalProperties: false
+      required: [revision, operation, at, actor, _org, plan]
+      properties:
+        revision: { $ref: '#/components/schemas/RevisionNumber' }
+        operation: { $ref: '#/components/schemas/RevisionOperation' }
+        at: { type: string, format: date-time }
+        actor: { $ref: '#/components/schemas/Actor' }
+        statedByClient: { $ref: '#/components/schemas/StatedByClient' }
+        _org: { $ref: '#/components/schemas/RevisionOrg' }
+        plan:
+          description: The plan at this revision; null if it was deleted.
+          anyOf:
+            - $ref: '#/components/schemas/Plan'
+            - type: 'null'
+    Difference:
+      type: object
+      additionalProperties: false
+      required: [from, to, changes, isComplete]
+      properties:
+        from: { $ref: '#/components/schemas/PlanState' }
+        to: { $ref: '#/components/schemas/PlanState' }
+        changes:
+          type: array
+          maxItems: 1000
+          items: { $ref: '#/components/schemas/ValueChange' }
+        isComplete: { type: boolean, description: Whether `changes` lists all changes. It has at most 1 000. }
+    PlanState:
+      type: object
+      description: What was compared.
+      additionalProperties: false
+      required: [objectId, revision]
+      properties:
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        revision: { $ref: '#/components/schemas/RevisionNumber' }
+    ValueChange:
+      type: object
+      description: A value that differs. `from` or `to` is absent if that side does not have it.
+      additionalProperties: false
+      required: [path]
+      example: { path: /benefits/primary-care/copay, from: 35, to: 40 }
+      properties:
+        path:
+          type: string
+          description: >-
+            Like a JSON Pointer, but items of a list have a name instead of an index: the `code` of a benefit, the
+            `objectId` of a service, the `tier` of a price. Between two plans, the name of a service, and of a benefit
+            without a code.
+        from: { description: The earlier value. }
+        to: { description: The later value. }
+    RevisionOperation:
+      type: string
+      enum: [create, replace, patch, delete, repair]
+      description: >-
+        The kind of write. `repair` is made by Planbase itself after Redis was restored from a backup; it does not
+        change the plan.
+    Actor:
+      type: string
+      description: The subject (`sub`) of the token that made the change.
+    RevisionOrg:
+      type: string
+      description: The organisation that owned the plan; empty if unknown.
+    Pipeline:
+      type: object
+      additionalProperties: false
+      required: [observedAt, store, search, history, stream, memory, durability, clock, settings, relay, deadLetters, pauses]
+      properties:
+        observedAt: { type: string, format: date-time }
+        store:
+          type: object
+          description: Identifies the store. Redis and the search index must belong to the same one.
+          additionalProperties: false
+          properties:
+            id: { type: string, description: Absent until a consumer has started. }
+            refusal:
+              type: string
+              description: >-
+                Why this process is not ready: Redis and Elasticsearch belong to different stores. Says how to fix it.
+        generation:
+          type: string
+          description: The name of the live search index. Absent until a consumer has created one.
+        search: { $ref: '#/components/schemas/Backlog' }
+        history: { $ref: '#/components/schemas/Backlog' }
+        stream:
+          type: object
+          additionalProperties: false
+          required: [entries, bytes, limitBytes]
+          properties:
+            entries: { type: integer, format: int64, minimum: 0 }
+            bytes:
+              type: integer
+              format: int64
+              minimum: 0
+              description: Approximate size of the entries.
+            limitBytes:
+              type: integer
+              format: int64
+              minimum: 1
+              description: >-
+                When `bytes` reaches this limit, writes return 503 until the relay and the history consumer have
+                caught up.
+            oldestAt: { type: string, format: date-time }
+            newestAt: { type: string, format: date-time }
+        memory:
+          type: object
+          description: The memory of Redis.
+          additionalProperties: false
+          required: [usedBytes, warnings]
+          properties:
+            usedBytes: { type: integer, format: int64, minimum: 0 }
+            limitBytes:
+              type: integer
+              format: int64
+              minimum: 1
+              description: >-
+                The setting `maxmemory`; absent if there is no limit. Above 90 % of it, creates and updates that make
+                a plan larger return 503. Delete plans or raise the limit.
+            warnings:
+              type: array
+              description: Which writes are rejected because memory is short, and how to prevent it.
+              items: { type: string }
+        durability:
+          type: object
+          description: Redis settings that decide whether writes survive a crash.
+          additionalProperties: false
+          required: [evictionPolicy, appendOnly, warnings]
+          properties:
+            evictionPolicy:
+              type: string
+              description: The setting `maxmemory-policy`. Must be `noeviction`.
+            appendOnly: { type: boolean, description: Whether the append-only file is enabled. }
+            fsync:
+              type: string
+              description: The setting `appendfsync`; absent if Redis does not allow `CONFIG GET`.
+            replicas:
+              type: object
+              description: The replicas of Redis; absent if writes do not wait for any.
+              additionalProperties: false
+              required: [required, known]
+              properties:
+                required:
+                  type: integer
+                  format: int64
+                  minimum: 0
+                  description: How many replicas must have a write before it is confirmed.
+                known: { type: integer, format: int64, minimum: 0, description: 'How many there are, including those that are down.' }
+            warnings:
+              type: array
+              description: How writes could be lost, and how to prevent it.
+              items: { type: string }
+        clock:
+          type: object
+          description: The Redis clock, which sets revisions and times.
+          additionalProperties: false
+          required: [offsetSeconds, warnings]
+          properties:
+            offsetSeconds: { type: number, format: double, description: How far the Redis clock is ahead of the clock of this process. }
+            warnings:
+              type: array
+              description: Clocks that differ by more than five seconds, or revisions that are ahead of the clock.
+              items: { type: string }
+        settings:
+          type: object
+          description: Settings that must be equal in all processes.
+          additionalProperties: false
+          required: [warnings]
+          properties:
+            warnings:
+              type: array
+              description: Settings that differ, and how to fix them.
+              items: { type: string }
+        rebuild:
+          type: object
+          description: The current rebuild of the search index; absent if there is none.
+          additionalProperties: false
+          required: [rebuildId, state, plans, rejected]
+          properties:
+            rebuildId: { $ref: '#/components/schemas/RebuildId' }
+            state: { $ref: '#/components/schemas/RebuildState' }
+            plans: { $ref: '#/components/schemas/RebuildProgress' }
+            rejected: { type: integer, format: int64, minimum: 0, description: Plans that the new index rejected. }
+        relay:
+          type: object
+          description: Changes that have not been announced to the broker. Empty until a relay has run.
+          additionalProperties: false
+          properties:
+            waiting: { type: integer, format: int64, minimum: 0 }
+            oldestAt: { type: string, format: date-time }
+            oldestAgeSeconds: { type: number, format: double, minimum: 0 }
+        broker:
+          type: object
+          description: The state of the message broker, as last seen by the relay. Absent until a relay has run.
+          additionalProperties: false
+          required: [observedAt, queues, deadLetters]
+          properties:
+            observedAt: { type: string, format: date-time }
+            queues:
+              type: array
+              items:
+                type: object
+                additionalProperties: false
+                required: [name, messages]
+                properties:
+                  name: { type: string }
+                  messages:
+                    type: integer
+                    format: int64
+                    minimum: 0
+                    description: Messages waiting for delivery. Each announces up to 100 changes. For `history`, the pending revisions.
+            deadLetters:
+              type: integer
+              format: int64
+              minimum: 0
+              description: Failed messages that have not been moved to the store yet.
+        deadLetters:
+          type: object
+          description: Messages that failed after all retries.
+          additionalProperties: false
+          required: [stored, bytes, redriving]
+          properties:
+            stored: { type: integer, format: int64, minimum: 0 }
+            bytes: { type: integer, format: int64, minimum: 0 }
+            redriving: { type: integer, format: int64, minimum: 0, description: 'Always 0, because redriven messages are removed at once.' }
+        pauses:
+          type: array
+          description: >-
+            Parts of processes that are waiting for a dependency, such as a consumer without Elasticsearch. They
+            resume by themselves.
+          items:
+            type: object
+            additionalProperties: false
+            required: [process, part, reason, since, seenAt]
+            properties:
+              process: { type: string, description: Host name and process id. }
+              part: { type: string, description: The part that is paused. }
+              reason: { type: string, description: The error that caused the pause. }
+              since: { type: string, format: date-time }
+              seenAt: { type: string, format: date-time, description: When the process last reported the pause. }
+        historyLost:
+          type: object
+          description: >-
+            Present after the history index was deleted, until the command `audit --repair --history` finds no
+            differences.
+          additionalProperties: false
+          required: [foundAt, before]
+          properties:
+            foundAt: { type: string, format: date-time, description: When the loss was last detected. }
+            before: { type: string, format: date-time, description: Revisions older than this are lost. }
+        drift:
+          type: object
+          description: >-
+            Changes that others made to the search index. Planbase finds and repairs them. Absent before the first
+            check.
+          additionalProperties: false
+          required: [observedAt, buckets, plans, documents, behind, repairs]
+          properties:
+            observedAt: { type: string, format: date-time }
+            buckets:
+              type: integer
+              format: int64
+              minimum: 0
+              description: Sections of the index, out of 1024, whose documents differ from the store.
+            plans: { type: integer, format: int64, minimum: 0, description: Plans with documents that differ. }
+            documents: { type: integer, format: int64, minimum: 0, description: Documents that others have written. }
+            behind: { type: integer, format: int64, minimum: 0, description: Index writes that have not been checked yet. }
+            repairs: { type: integer, format: int64, minimum: 0, description: Repairs requested so far. }
+    RebuildId:
+      type: string
+      pattern: '^[0-9]{1,16}$'
+      x-pattern-words: must be 1 to 16 digits
+      description: Identifies a rebuild.
+      example: '1511222400000000'
+    RebuildState:
+      type: string
+      enum: [wanted, filling, auditing, swapping, abandoning, ended]
+      description: >-
+        `wanted`: waiting for a search consumer of the new version. `filling`: writing plans to the new index.
+        `auditing`: comparing the new index with the store. `swapping`: replacing the live index. `abandoning`:
+        removing the new index. `ended`: see `outcome`.
+    RebuildProgress:
+      type: object
+      additionalProperties: false
+      required: [total, left]
+      properties:
+        total: { type: integer, format: int64, minimum: 0, description: Number of plans at the start. }
+        left: { type: integer, format: int64, minimum: 0, description: 'Plans that still have to be written, including those that the audit found missing.' }
+    Rebuild:
+      type: object
+      description: A rebuild of the search index.
+      additionalProperties: false
+      required: [rebuildId, state, generation, mapping, requestedAt, plans, rejections]
+      properties:
+        rebuildId: { $ref: '#/components/schemas/RebuildId' }
+        state: { $ref: '#/components/schemas/RebuildState' }
+        generation: { type: string, description: The name of the new search index. }
+        mapping: { type: string, description: Identifies the mapping of the new index. }
+        startedBy: { $ref: '#/components/schemas/Actor' }
+        requestedAt: { type: string, format: date-time }
+        beganAt: { type: string, format: date-time, description: Since when writes also go to the new index. }
+        endedAt: { type: string, format: date-time }
+        outcome:
+          type: string
+          enum: [finished, failed, abandoned]
+          description: The result. The live index is replaced only if the rebuild `finished`.
+        reason: { type: string, description: Why the rebuild did not finish. }
+        plans: { $ref: '#/components/schemas/RebuildProgress' }
+        rejections:
+          type: object
+          description: >-
+            Plans that the new index rejects although the live one has them. The rebuild fails if any are left at the
+            end. Correct each plan and write it again.
+          additionalProperties: false
+          required: [count, isComplete, items]
+          properties:
+            count: { type: integer, format: int64, minimum: 0 }
+            isComplete: { type: boolean, description: 'Whether all rejected plans are listed. If there are more than a hundred, the rebuild fails at once.' }
+            items:
+              type: array
+              maxItems: 100
+              items:
+                type: object
+                additionalProperties: false
+                required: [objectId, revision, reason]
+                properties:
+                  objectId: { $ref: '#/components/schemas/ObjectId' }
+                  revision: { $ref: '#/components/schemas/RevisionNumber' }
+                  reason: { type: string }
+    Backlog:
+      type: object
+      description: Changes that have not been processed yet.
+      additionalProperties: false
+      required: [pending, failed]
+      properties:
+        pending: { type: integer, format: int64, minimum: 0, description: Number of plans (search) or revisions (history) waiting. }
+        failed: { type: integer, format: int64, minimum: 0, description: Number that were rejected because of their content. }
+        oldestAt: { type: string, format: date-time, description: When the oldest waiting change was made. }
+        oldestAgeSeconds: { type: number, format: double, minimum: 0 }
+    DeadLetterId:
+      type: string
+      pattern: '^[0-9a-f]{32}$'
+      x-pattern-words: must be 32 hexadecimal digits in lower case
+      description: Identifies the message. The same message of the same queue always has the same id.
+      example: 2c26b46b68ffc68ff99b453c1d304134
+    WorkQueue:
+      type: string
+      enum: [search, history]
+      description: Whether the search index or the history has rejected the change.
+      example: search
+    DeadLetterPage:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items:
+          type: array
+          maxItems: 100
+          items: { $ref: '#/components/schemas/DeadLetterSummary' }
+        cursor: { $ref: '#/components/schemas/NextCursor' }
+    DeadLetterSummary:
+      type: object
+      additionalProperties: false
+      required: [deadLetterId, queue, reason, attempts, firstAt, lastAt, storedAt, state]
+      properties:
+        deadLetterId: { $ref: '#/components/schemas/DeadLetterId' }
+        queue: { $ref: '#/components/schemas/WorkQueue' }
+        reason: { type: string, description: Why the last attempt failed. }
+        attempts: { type: integer, format: int64, minimum: 1, description: Number of attempts. }
+        firstAt: { type: string, format: date-time, description: When the first attempt failed. }
+        lastAt: { type: string, format: date-time, description: When the last attempt failed. }
+        storedAt: { type: string, format: date-time, description: When the message was moved from the broker to the store. }
+        state:
+          type: string
+          enum: [kept, redriving]
+          description: '`kept` in lists; `redriving` in the response to a redrive, which removes the dead letter.'
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        revision: { $ref: '#/components/schemas/RevisionNumber' }
+    DeadLetter:
+      type: object
+      additionalProperties: false
+      required: [deadLetterId, queue, reason, attempts, firstAt, lastAt, storedAt, state, message]
+      properties:
+        deadLetterId: { $ref: '#/components/schemas/DeadLetterId' }
+        queue: { $ref: '#/components/schemas/WorkQueue' }
+        reason: { type: string, description: Why the last attempt failed. }
+        attempts: { type: integer, format: int64, minimum: 1, description: Number of attempts. }
+        firstAt: { type: string, format: date-time, description: When the first attempt failed. }
+        lastAt: { type: string, format: date-time, description: When the last attempt failed. }
+        storedAt: { type: string, format: date-time, description: When the message was moved from the broker to the store. }
+        state:
+          type: string
+          enum: [kept, redriving]
+          description: '`kept` in lists; `redriving` in the response to a redrive, which removes the dead letter.'
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        revision: { $ref: '#/components/schemas/RevisionNumber' }
+        message: { $ref: '#/components/schemas/DeadMessage' }
+    DeadMessage:
+      type: object
+      description: The original message.
+      additionalProperties: false
+      required: [headers, encoding, content]
+      properties:
+        messageId: { type: string }
+        contentType: { type: string }
+        headers: { type: object, additionalProperties: true, description: 'AMQP headers. Binary values are `{"base64": …}`.' }
+        encoding:
+          type: string
+          enum: [utf-8, base64]
+          description: Encoding of `content`; `base64` if the content is not UTF-8 text.
+        content: { type: string }
+    RedriveCount:
+      type: object
+      additionalProperties: false
+      required: [redriving]
+      properties:
+        redriving: { type: integer, format: int64, minimum: 0, description: Number of dead letters that were redriven. }
+    Announcement:
+      type: object
+      description: >-
+        Tells the consumers that a plan has changed. Contains no document: a consumer reads the current plan from the
+        store. Without `plan`, it refers to the revision alone.
+      required: [revision, trace]
+      properties:
+        plan: { $ref: '#/components/schemas/ObjectId' }
+        revision:
+          type: string
+          pattern: '^[0-9]{1,16}$'
+          description: The revision of the change; `0` if it refers to no particular one.
+        trace: { type: string, description: The W3C `traceparent` of the request that made the change. }
+        waits: { type: boolean, description: Whether a client is waiting for the change to become searchable. }
+        cell: { type: string, description: The cell that contains the change. Absent if the store is not divided into cells. }
+    AnnouncementBatch:
+      type: object
+      description: Several announcements in one message. Each succeeds or fails on its own.
+      required: [changes]
+      properties:
+        changes:
+          type: array
+          minItems: 1
+          maxItems: 100
+          items: { $ref: '#/components/schemas/Announcement' }
+    Changes:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items:
+          type: array
+          maxItems: 1000
+          items: { $ref: '#/components/schemas/Change' }
+    Change:
+      type: object
+      description: A change of one plan.
+      additionalProperties: false
+      required: [position, revision, operation, objectId, at, plan]
+      properties:
+        position: { $ref: '#/components/schemas/Position' }
+        revision: { $ref: '#/components/schemas/RevisionNumber' }
+        operation:
+          type: string
+          enum: [create, replace, patch, delete, touch]
+          description: The kind of write. `touch` gives an unchanged plan a new revision.
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        _org: { $ref: '#/components/schemas/Org' }
+        actor: { type: string, description: The subject (`sub`) of the token that made the change. }
+        statedByClient: { $ref: '#/components/schemas/StatedByClient' }
+        at: { type: string, format: date-time, description: When the change was stored. }
+        etag:
+          $ref: '#/components/schemas/EntityTag'
+          description: The `ETag` of the plan after the change; absent if it was deleted.
+        plan:
+          description: The plan after the change; null if it was deleted.
+          anyOf:
+            - $ref: '#/components/schemas/Plan'
+            - type: 'null'
+    SearchRequest:
+      type: object
+      description: >-
+        A search in a subset of the Elasticsearch query DSL. Limits: 8 levels of clauses, 100 clauses, 1000 values in
+        `terms` and `ids`, 1000 characters of search text (multiplied by the number of fields in `multi_match`), and
+        5000 aggregation buckets.
+      additionalProperties: false
+      example: { query: { match: { _id: 12xvxc345ssdsds-508 } } }
+      properties:
+        query: { $ref: '#/components/schemas/SearchQuery' }
+        size: { type: integer, minimum: 0, maximum: 100, description: 'Maximum number of hits. By default 10.' }
+        sort: { $ref: '#/components/schemas/SearchSort' }
+        aggs: { $ref: '#/components/schemas/SearchAggregations' }
+        highlight: { $ref: '#/components/schemas/SearchHighlight' }
+        _source: { $ref: '#/components/schemas/SearchSource' }
+        track_total_hits:
+          description: Whether to count all hits, or the number up to which to count them. By default 10000.
+          anyOf:
+            - { type: boolean, title: a boolean }
+            - { type: integer, title: an integer from 1 to 100000, minimum: 1, maximum: 100000 }
+        paged:
+          type: boolean
+          description: >-
+            Whether to return a `cursor` for the next page. By default false. All pages show the index as it was at the
+            first request.
+        cursor:
+          type: string
+          minLength: 1
+          maxLength: 32768
+          description: >-
+            The `cursor` of the previous page. Send it with the otherwise unchanged request within five minutes of the
+            first page. Aggregations are returned on the first page only.
+          example: eyJvcGFxdWUiOnRydWV9
+    SearchQuery:
+      type: object
+      description: A query clause. Exactly one property must be set.
+      additionalProperties: false
+      minProperties: 1
+      maxProperties: 1
+      properties:
+        match: { $ref: '#/components/schemas/MatchClause' }
+        match_phrase: { $ref: '#/components/schemas/MatchPhraseClause' }
+        multi_match: { $ref: '#/components/schemas/MultiMatchClause' }
+        term: { $ref: '#/components/schemas/TermClause' }
+        terms: { $ref: '#/components/schemas/TermsClause' }
+        range: { $ref: '#/components/schemas/RangeClause' }
+        exists: { $ref: '#/components/schemas/ExistsClause' }
+        prefix: { $ref: '#/components/schemas/PrefixClause' }
+        ids: { $ref: '#/components/schemas/IdsClause' }
+        bool: { $ref: '#/components/schemas/BoolClause' }
+        has_child: { $ref: '#/components/schemas/HasChildClause' }
+        has_parent: { $ref: '#/components/schemas/HasParentClause' }
+        parent_id: { $ref: '#/components/schemas/ParentIdClause' }
+        match_all: { $ref: '#/components/schemas/MatchAllClause' }
+    SearchText:
+      type: string
+      minLength: 1
+      maxLength: 1000
+      pattern: '^[^\uD800-\uDFFF]*$'
+      x-pattern-words: must not contain unpaired surrogates
+      description: The value or text to search for.
+      example: physical
+    Boost:
+      type: number
+      format: double
+      exclusiveMinimum: 0
+      maximum: 1000
+      description: Multiplies the score of this clause.
+      example: 2
+    MatchClause:
+      type: object
+      description: Matches a text by its words, or any other field by its value.
+      additionalProperties: false
+      minProperties: 1
+      maxProperties: 1
+      x-index-properties:
+        { also: { _id: MatchWhole, planId: MatchWhole }, keyword: MatchWhole, text: MatchWords, number: MatchNumber,
+          date: MatchDate, boolean: MatchFlag }
+      properties: { _id: { $ref: '#/components/schemas/MatchWhole' },
+          planId: { $ref: '#/components/schemas/MatchWhole' },
+          _org: { $ref: '#/components/schemas/MatchWhole' },
+          objectId: { $ref: '#/components/schemas/MatchWhole' },
+          objectType: { $ref: '#/components/schemas/MatchWhole' },
+          planType: { $ref: '#/components/schemas/MatchWhole' },
+          creationDate: { $ref: '#/components/schemas/MatchDate' },
+          planName: { $ref: '#/components/schemas/MatchWords' },
+          planName.keyword: { $ref: '#/components/schemas/MatchWhole' },
+          issuer: { $ref: '#/components/schemas/MatchWhole' },
+          planYear: { $ref: '#/components/schemas/MatchNumber' },
+          validFrom: { $ref: '#/components/schemas/MatchDate' },
+          validTo: { $ref: '#/components/schemas/MatchDate' },
+          state: { $ref: '#/components/schemas/MatchWhole' },
+          market: { $ref: '#/components/schemas/MatchWhole' },
+          metalLevel: { $ref: '#/components/schemas/MatchWhole' },
+          birthCost: { $ref: '#/components/schemas/MatchNumber' },
+          diabetesCost: { $ref: '#/components/schemas/MatchNumber' },
+          fractureCost: { $ref: '#/components/schemas/MatchNumber' },
+          deductible: { $ref: '#/components/schemas/MatchNumber' },
+          copay: { $ref: '#/components/schemas/MatchNumber' },
+          familyDeductible: { $ref: '#/components/schemas/MatchNumber' },
+          drugDeductible: { $ref: '#/components/schemas/MatchNumber' },
+          familyDrugDeductible: { $ref: '#/components/schemas/MatchNumber' },
+          outOfPocketLimit: { $ref: '#/components/schemas/MatchNumber' },
+          familyOutOfPocketLimit: { $ref: '#/components/schemas/MatchNumber' },
+          name: { $ref: '#/components/schemas/MatchWords' },
+          name.keyword: { $ref: '#/components/schemas/MatchWhole' },
+          code: { $ref: '#/components/schemas/MatchWhole' },
+          covered: { $ref: '#/components/schemas/MatchFlag' },
+          coinsurance: { $ref: '#/components/schemas/MatchNumber' },
+          deductibleApplies: { $ref: '#/components/schemas/MatchWhole' } }
+    MatchWords:
+      anyOf:
+        - { title: a string, type: string, minLength: 1, maxLength: 1000, pattern: '^[^\uD800-\uDFFF]*$' }
+        - { title: an object with query, $ref: '#/components/schemas/MatchWordsOptions' }
+    MatchWordsOptions:
+      type: object
+      additionalProperties: false
+      required: [query]
+      properties:
+        query: { $ref: '#/components/schemas/SearchText' }
+        operator: { type: string, enum: [or, and], description: 'By default `or`.' }
+        boost: { $ref: '#/components/schemas/Boost' }
+    MatchWhole:
+      anyOf:
+        - { title: a string, type: string, minLength: 1, maxLength: 1000, pattern: '^[^\uD800-\uDFFF]*$' }
+        - { title: an object with query, $ref: '#/components/schemas/MatchWholeOptions' }
+    MatchWholeOptions:
+      type: object
+      additionalProperties: false
+      required: [query]
+      properties:
+        query: { $ref: '#/components/schemas/SearchText' }
+        boost: { $ref: '#/components/schemas/Boost' }
+    MatchNumber:
+      anyOf:
+        - { title: a number, type: number, format: double }
+        - { title: an object with query, $ref: '#/components/schemas/MatchNumberOptions' }
+    MatchNumberOptions:
+      type: object
+      additionalProperties: false
+      required: [query]
+      properties:
+        query: { type: number, format: double, example: 23 }
+        boost: { $ref: '#/components/schemas/Boost' }
+    MatchDate:
+      anyOf:
+        - { title: a date, $ref: '#/components/schemas/CalendarDate' }
+        - { title: an object with query, $ref: '#/components/schemas/MatchDateOptions' }
+    MatchDateOptions:
+      type: object
+      additionalProperties: false
+      required: [query]
+      properties:
+        query: { $ref: '#/components/schemas/CalendarDate' }
+        boost: { $ref: '#/components/schemas/Boost' }
+    MatchFlag:
+      anyOf:
+        - { title: a boolean, type: boolean }
+        - { title: an object with query, $ref: '#/components/schemas/MatchFlagOptions' }
+    MatchFlagOptions:
+      type: object
+      additionalProperties: false
+      required: [query]
+      properties:
+        query: { type: boolean }
+        boost: { $ref: '#/components/schemas/Boost' }
+    MatchPhraseClause:
+      type: object
+      description: Matches words that follow each other.
+      additionalProperties: false
+      minProperties: 1
+      maxProperties: 1
+      x-index-properties: { text: MatchPhrase }
+      properties: { planName: { $ref: '#/components/schemas/MatchPhrase' },
+          name: { $ref: '#/components/schemas/MatchPhrase' } }
+    MatchPhrase:
+      anyOf:
+        - { title: a string, type: string, minLength: 1, maxLength: 1000, pattern: '^[^\uD800-\uDFFF]*$' }
+        - { title: an object with query, $ref: '#/components/schemas/MatchPhraseOptions' }
+    MatchPhraseOptions:
+      type: object
+      additionalProperties: false
+      required: [query]
+      properties:
+        query: { $ref: '#/components/schemas/SearchText' }
+        slop: { type: integer, minimum: 0, maximum: 10, description: By default 0. }
+        boost: { $ref: '#/components/schemas/Boost' }
+    MultiMatchClause:
+      type: object
+      description: Matches words in any of several fields.
+      additionalProperties: false
+      required: [query, fields]
+      properties:
+        query: { $ref: '#/components/schemas/SearchText' }
+        fields:
+          type: array
+          minItems: 1
+          maxItems: 10
+          items: { $ref: '#/components/schemas/WordsField' }
+        type: { type: string, enum: [best_fields, most_fields, phrase], description: 'By default `best_fields`.' }
+        operator: { type: string, enum: [or, and], description: 'By default `or`.' }
+        boost: { $ref: '#/components/schemas/Boost' }
+    TermClause:
+      type: object
+      description: Matches an exact value.
+      additionalProperties: false
+      minProperties: 1
+      maxProperties: 1
+      x-index-properties:
+        { also: { _id: TermText, planId: TermText, relation: TermRelation, revision: TermNumber }, keyword: TermText,
+          number: TermNumber, date: TermDate, boolean: TermFlag }
+      properties: { _id: { $ref: '#/components/schemas/TermText' },
+          planId: { $ref: '#/components/schemas/TermText' },
+          relation: { $ref: '#/components/schemas/TermRelation' },
+          revision: { $ref: '#/components/schemas/TermNumber' },
+          _org: { $ref: '#/components/schemas/TermText' },
+          objectId: { $ref: '#/components/schemas/TermText' },
+          objectType: { $ref: '#/components/schemas/TermText' },
+          planType: { $ref: '#/components/schemas/TermText' },
+          creationDate: { $ref: '#/components/schemas/TermDate' },
+          planName.keyword: { $ref: '#/components/schemas/TermText' },
+          issuer: { $ref: '#/components/schemas/TermText' },
+          planYear: { $ref: '#/components/schemas/TermNumber' },
+          validFrom: { $ref: '#/components/schemas/TermDate' },
+          validTo: { $ref: '#/components/schemas/TermDate' },
+          state: { $ref: '#/components/schemas/TermText' },
+          market: { $ref: '#/components/schemas/TermText' },
+          metalLevel: { $ref: '#/components/schemas/TermText' },
+          birthCost: { $ref: '#/components/schemas/TermNumber' },
+          diabetesCost: { $ref: '#/components/schemas/TermNumber' },
+          fractureCost: { $ref: '#/components/schemas/TermNumber' },
+          deductible: { $ref: '#/components/schemas/TermNumber' },
+          copay: { $ref: '#/components/schemas/TermNumber' },
+          familyDeductible: { $ref: '#/components/schemas/TermNumber' },
+          drugDeductible: { $ref: '#/components/schemas/TermNumber' },
+          familyDrugDeductible: { $ref: '#/components/schemas/TermNumber' },
+          outOfPocketLimit: { $ref: '#/components/schemas/TermNumber' },
+          familyOutOfPocketLimit: { $ref: '#/components/schemas/TermNumber' },
+          name.keyword: { $ref: '#/components/schemas/TermText' },
+          code: { $ref: '#/components/schemas/TermText' },
+          covered: { $ref: '#/components/schemas/TermFlag' },
+          coinsurance: { $ref: '#/components/schemas/TermNumber' },
+          deductibleApplies: { $ref: '#/components/schemas/TermText' } }
+    TermText:
+      anyOf:
+        - { title: a string, type: string, minLength: 1, maxLength: 1000, pattern: '^[^\uD800-\uDFFF]*$' }
+        - { title: an object with value, $ref: '#/components/schemas/TermTextOptions' }
+    TermTextOptions:
+      type: object
+      additionalProperties: false
+      required: [value]
+      properties:
+        value: { $ref: '#/components/schemas/SearchText' }
+        boost: { $ref: '#/components/schemas/Boost' }
+    TermRelation:
+      anyOf:
+        - { title: a relation, $ref: '#/components/schemas/Relation' }
+        - { title: an object with value, $ref: '#/components/schemas/TermRelationOptions' }
+    TermRelationOptions:
+      type: object
+      additionalProperties: false
+      required: [value]
+      properties:
+        value: { $ref: '#/components/schemas/Relation' }
+        boost: { $ref: '#/components/schemas/Boost' }
+    TermNumber:
+      anyOf:
+        - { title: a number, type: number, format: double }
+        - { title: an object with value, $ref: '#/components/schemas/TermNumberOptions' }
+    TermNumberOptions:
+      type: object
+      additionalProperties: false
+      required: [value]
+      properties:
+        value: { type: number, format: double, example: 23 }
+        boost: { $ref: '#/components/schemas/Boost' }
+    TermDate:
+      anyOf:
+        - { title: a date, $ref: '#/components/schemas/CalendarDate' }
+        - { title: an object with value, $ref: '#/components/schemas/TermDateOptions' }
+    TermDateOptions:
+      type: object
+      additionalProperties: false
+      required: [value]
+      properties:
+        value: { $ref: '#/components/schemas/CalendarDate' }
+        boost: { $ref: '#/components/schemas/Boost' }
+    TermFlag:
+      anyOf:
+        - { title: a boolean, type: boolean }
+        - { title: an object with value, $ref: '#/components/schemas/TermFlagOptions' }
+    TermFlagOptions:
+      type: object
+      additionalProperties: false
+      required: [value]
+      properties:
+        value: { type: boolean }
+        boost: { $ref: '#/components/schemas/Boost' }
+    TermsClause:
+      type: object
+      description: Matches any of several exact values.
+      additionalProperties: false
+      minProperties: 1
+      maxProperties: 1
+      x-index-properties:
+        { also: { _id: TermsText, planId: TermsText }, keyword: TermsText, number: TermsNumber, date: TermsDate }
+      properties: { _id: { $ref: '#/components/schemas/TermsText' },
+          planId: { $ref: '#/components/schemas/TermsText' },
+          _org: { $ref: '#/components/schemas/TermsText' },
+          objectId: { $ref: '#/components/schemas/TermsText' },
+          objectType: { $ref: '#/components/schemas/TermsText' },
+          planType: { $ref: '#/components/schemas/TermsText' },
+          creationDate: { $ref: '#/components/schemas/TermsDate' },
+          planName.keyword: { $ref: '#/components/schemas/TermsText' },
+          issuer: { $ref: '#/components/schemas/TermsText' },
+          planYear: { $ref: '#/components/schemas/TermsNumber' },
+          validFrom: { $ref: '#/components/schemas/TermsDate' },
+          validTo: { $ref: '#/components/schemas/TermsDate' },
+          state: { $ref: '#/components/schemas/TermsText' },
+          market: { $ref: '#/components/schemas/TermsText' },
+          metalLevel: { $ref: '#/components/schemas/TermsText' },
+          birthCost: { $ref: '#/components/schemas/TermsNumber' },
+          diabetesCost: { $ref: '#/components/schemas/TermsNumber' },
+          fractureCost: { $ref: '#/components/schemas/TermsNumber' },
+          deductible: { $ref: '#/components/schemas/TermsNumber' },
+          copay: { $ref: '#/components/schemas/TermsNumber' },
+          familyDeductible: { $ref: '#/components/schemas/TermsNumber' },
+          drugDeductible: { $ref: '#/components/schemas/TermsNumber' },
+          familyDrugDeductible: { $ref: '#/components/schemas/TermsNumber' },
+          outOfPocketLimit: { $ref: '#/components/schemas/TermsNumber' },
+          familyOutOfPocketLimit: { $ref: '#/components/schemas/TermsNumber' },
+          name.keyword: { $ref: '#/components/schemas/TermsText' },
+          code: { $ref: '#/components/schemas/TermsText' },
+          coinsurance: { $ref: '#/components/schemas/TermsNumber' },
+          deductibleApplies: { $ref: '#/components/schemas/TermsText' } }
+    TermsText:
+      type: array
+      minItems: 1
+      maxItems: 1000
+      items: { $ref: '#/components/schemas/SearchText' }
+    TermsNumber:
+      type: array
+      minItems: 1
+      maxItems: 1000
+      items: { type: number, format: double }
+    TermsDate:
+      type: array
+      minItems: 1
+      maxItems: 1000
+      items: { $ref: '#/components/schemas/CalendarDate' }
+    RangeClause:
+      type: object
+      description: Matches a range of values.
+      additionalProperties: false
+      minProperties: 1
+      maxProperties: 1
+      x-index-properties: { also: { revision: RangeNumber }, number: RangeNumber, date: RangeDate }
+      properties: { revision: { $ref: '#/components/schemas/RangeNumber' },
+          creationDate: { $ref: '#/components/schemas/RangeDate' },
+          planYear: { $ref: '#/components/schemas/RangeNumber' },
+          validFrom: { $ref: '#/components/schemas/RangeDate' },
+          validTo: { $ref: '#/components/schemas/RangeDate' },
+          birthCost: { $ref: '#/components/schemas/RangeNumber' },
+          diabetesCost: { $ref: '#/components/schemas/RangeNumber' },
+          fractureCost: { $ref: '#/components/schemas/RangeNumber' },
+          deductible: { $ref: '#/components/schemas/RangeNumber' },
+          copay: { $ref: '#/components/schemas/RangeNumber' },
+          familyDeductible: { $ref: '#/components/schemas/RangeNumber' },
+          drugDeductible: { $ref: '#/components/schemas/RangeNumber' },
+          familyDrugDeductible: { $ref: '#/components/schemas/RangeNumber' },
+          outOfPocketLimit: { $ref: '#/components/schemas/RangeNumber' },
+          familyOutOfPocketLimit: { $ref: '#/components/schemas/RangeNumber' },
+          coinsurance: { $ref: '#/components/schemas/RangeNumber' } }
+    RangeNumber:
+      type: object
+      description: At least one bound. Use either `gt` or `gte`, and either `lt` or `lte`.
+      additionalProperties: false
+      minProperties: 1
+      properties:
+        gt: { type: number, format: double, example: 1 }
+        gte: { type: number, format: double, example: 1 }
+        lt: { type: number, format: double, example: 100 }
+        lte: { type: number, format: double, example: 100 }
+        boost: { $ref: '#/components/schemas/Boost' }
+    RangeDate:
+      type: object
+      description: At least one bound. Use either `gt` or `gte`, and either `lt` or `lte`.
+      additionalProperties: false
+      minProperties: 1
+      properties:
+        gt: { $ref: '#/components/schemas/CalendarDate' }
+        gte: { $ref: '#/components/schemas/CalendarDate' }
+        lt: { $ref: '#/components/schemas/CalendarDate' }
+        lte: { $ref: '#/components/schemas/CalendarDate' }
+        boost: { $ref: '#/components/schemas/Boost' }
+    ExistsClause:
+      type: object
+      description: Matches documents that have a value for the field.
+      additionalProperties: false
+      required: [field]
+      properties:
+        field: { $ref: '#/components/schemas/AnyField' }
+        boost: { $ref: '#/components/schemas/Boost' }
+    PrefixClause:
+      type: object
+      description: Matches values that start with the text.
+      additionalProperties: false
+      minProperties: 1
+      maxProperties: 1
+      x-index-properties: { also: { planId: TermText }, keyword: TermText }
+      properties: { planId: { $ref: '#/components/schemas/TermText' },
+          _org: { $ref: '#/components/schemas/TermText' },
+          objectId: { $ref: '#/components/schemas/TermText' },
+          objectType: { $ref: '#/components/schemas/TermText' },
+          planType: { $ref: '#/components/schemas/TermText' },
+          planName.keyword: { $ref: '#/components/schemas/TermText' },
+          issuer: { $ref: '#/components/schemas/TermText' },
+          state: { $ref: '#/components/schemas/TermText' },
+          market: { $ref: '#/components/schemas/TermText' },
+          metalLevel: { $ref: '#/components/schemas/TermText' },
+          name.keyword: { $ref: '#/components/schemas/TermText' },
+          code: { $ref: '#/components/schemas/TermText' },
+          deductibleApplies: { $ref: '#/components/schemas/TermText' } }
+    IdsClause:
+      type: object
+      description: Matches documents by `objectId`.
+      additionalProperties: false
+      required: [values]
+      properties:
+        values: { $ref: '#/components/schemas/TermsText' }
+        boost: { $ref: '#/components/schemas/Boost' }
+    BoolClause:
+      type: object
+      description: Combines clauses.
+      additionalProperties: false
+      properties:
+        must: { $ref: '#/components/schemas/SearchQueries' }
+        filter: { $ref: '#/components/schemas/SearchQueries' }
+        should: { $ref: '#/components/schemas/SearchQueries' }
+        must_not: { $ref: '#/components/schemas/SearchQueries' }
+        minimum_should_match: { type: integer, minimum: 0, maximum: 100, description: How many `should` clauses must match. }
+        boost: { $ref: '#/components/schemas/Boost' }
+    SearchQueries:
+      anyOf:
+        - { title: a clause, $ref: '#/components/schemas/SearchQuery' }
+        - title: a list of clauses
+          type: array
+          maxItems: 100
+          items: { $ref: '#/components/schemas/SearchQuery' }
+    HasChildClause:
+      type: object
+      description: Matches documents with a matching child.
+      additionalProperties: false
+      required: [type, query]
+      properties:
+        type: { $ref: '#/components/schemas/ChildRelation' }
+        query: { $ref: '#/components/schemas/SearchQuery' }
+        score_mode: { type: string, enum: [none, avg, sum, max, min], description: 'By default `none`.' }
+        min_children: { type: integer, minimum: 1, maximum: 1000, description: Minimum number of matching children. }
+        max_children: { type: integer, minimum: 1, maximum: 1000, description: Maximum number of matching children. }
+        inner_hits: { $ref: '#/components/schemas/SearchInnerHits' }
+        boost: { $ref: '#/components/schemas/Boost' }
+    HasParentClause:
+      type: object
+      description: Matches documents with a matching parent.
+      additionalProperties: false
+      required: [parent_type, query]
+      properties:
+        parent_type: { $ref: '#/components/schemas/ParentRelation' }
+        query: { $ref: '#/components/schemas/SearchQuery' }
+        score: { type: boolean, description: 'Whether to use the score of the parent. By default false.' }
+        inner_hits: { $ref: '#/components/schemas/SearchInnerHits' }
+        boost: { $ref: '#/components/schemas/Boost' }
+    ParentIdClause:
+      type: object
+      description: Matches the children of one object.
+      additionalProperties: false
+      required: [type, id]
+      properties:
+        type: { $ref: '#/components/schemas/ChildRelation' }
+        id: { $ref: '#/components/schemas/SearchText' }
+        boost: { $ref: '#/components/schemas/Boost' }
+    MatchAllClause:
+      type: object
+      description: Matches all documents.
+      additionalProperties: false
+      properties:
+        boost: { $ref: '#/components/schemas/Boost' }
+    SearchInnerHits:
+      type: object
+      description: >-
+        Returns the matching children or parent with each hit. In nested joins, the outer join needs `inner_hits` too.
+        Hits and inner hits together are limited to 1000.
+      additionalProperties: false
+      properties:
+        name: { $ref: '#/components/schemas/SearchName' }
+        size: { type: integer, minimum: 0, maximum: 10, description: By default 3. }
+        sort: { $ref: '#/components/schemas/SearchSort' }
+        highlight: { $ref: '#/components/schemas/SearchHighlight' }
+        _source: { $ref: '#/components/schemas/SearchSource' }
+    SearchName:
+      type: string
+      minLength: 1
+      maxLength: 64
+      pattern: '^[A-Za-z][A-Za-z0-9_-]*$'
+      x-pattern-words: must start with a letter and contain only letters, digits, _ and -
+      description: A name of your choice for this part of the response.
+      example: services
+    SearchSort:
+      type: array
+      description: Sort criteria, the most important first. Ties are sorted by `objectId`.
+      maxItems: 5
+      items:
+        anyOf:
+          - { title: a field, $ref: '#/components/schemas/SortField' }
+          - { title: an object with one field, $ref: '#/components/schemas/SortClause' }
+    SortField:
+      type: string
+      description: A field to sort by.
+      x-index-names: { also: [_score, planId, revision], types: [keyword, number, date, boolean] }
+      enum: [_score, planId, revision, _org, objectId, objectType, planType, creationDate, planName.keyword, issuer, planYear, validFrom, validTo, state, market, metalLevel, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, name.keyword, code, covered, coinsurance, deductibleApplies]
+    SortClause:
+      type: object
+      additionalProperties: false
+      minProperties: 1
+      maxProperties: 1
+      x-index-properties:
+        { also: { _score: SortOrder, planId: SortOrder, revision: SortOrder }, keyword: SortOrder, number: SortOrder,
+          date: SortOrder, boolean: SortOrder }
+      properties: { _score: { $ref: '#/components/schemas/SortOrder' },
+          planId: { $ref: '#/components/schemas/SortOrder' },
+          revision: { $ref: '#/components/schemas/SortOrder' },
+          _org: { $ref: '#/components/schemas/SortOrder' },
+          objectId: { $ref: '#/components/schemas/SortOrder' },
+          objectType: { $ref: '#/components/schemas/SortOrder' },
+          planType: { $ref: '#/components/schemas/SortOrder' },
+          creationDate: { $ref: '#/components/schemas/SortOrder' },
+          planName.keyword: { $ref: '#/components/schemas/SortOrder' },
+          issuer: { $ref: '#/components/schemas/SortOrder' },
+          planYear: { $ref: '#/components/schemas/SortOrder' },
+          validFrom: { $ref: '#/components/schemas/SortOrder' },
+          validTo: { $ref: '#/components/schemas/SortOrder' },
+          state: { $ref: '#/components/schemas/SortOrder' },
+          market: { $ref: '#/components/schemas/SortOrder' },
+          metalLevel: { $ref: '#/components/schemas/SortOrder' },
+          birthCost: { $ref: '#/components/schemas/SortOrder' },
+          diabetesCost: { $ref: '#/components/schemas/SortOrder' },
+          fractureCost: { $ref: '#/components/schemas/SortOrder' },
+          deductible: { $ref: '#/components/schemas/SortOrder' },
+          copay: { $ref: '#/components/schemas/SortOrder' },
+          familyDeductible: { $ref: '#/components/schemas/SortOrder' },
+          drugDeductible: { $ref: '#/components/schemas/SortOrder' },
+          familyDrugDeductible: { $ref: '#/components/schemas/SortOrder' },
+          outOfPocketLimit: { $ref: '#/components/schemas/SortOrder' },
+          familyOutOfPocketLimit: { $ref: '#/components/schemas/SortOrder' },
+          name.keyword: { $ref: '#/components/schemas/SortOrder' },
+          code: { $ref: '#/components/schemas/SortOrder' },
+          covered: { $ref: '#/components/schemas/SortOrder' },
+          coinsurance: { $ref: '#/components/schemas/SortOrder' },
+          deductibleApplies: { $ref: '#/components/schemas/SortOrder' } }
+    SortOrder:
+      anyOf:
+        - { title: asc or desc, type: string, enum: [asc, desc] }
+        - { title: an object with order, $ref: '#/components/schemas/SortOrderOptions' }
+    SortOrderOptions:
+      type: object
+      additionalProperties: false
+      required: [order]
+      properties:
+        order: { type: string, enum: [asc, desc] }
+        missing: { type: string, enum: [_first, _last], description: 'Where to put documents without the field. By default `_last`.' }
+    SearchSource:
+      description: The fields to return.
+      anyOf:
+        - { title: a boolean, type: boolean }
+        - { title: a field, $ref: '#/components/schemas/SourceField' }
+        # Without a reference, or clients in Go would not compile.
+        - { title: a list of fields, type: array, maxItems: 100, items: { $ref: '#/components/schemas/SourceField' } }
+        - { title: an object with includes and excludes, $ref: '#/components/schemas/SearchSourceOptions' }
+    SearchSourceOptions:
+      type: object
+      additionalProperties: false
+      properties:
+        includes: { $ref: '#/components/schemas/SourceFields' }
+        excludes: { $ref: '#/components/schemas/SourceFields' }
+    SourceFields:
+      type: array
+      maxItems: 100
+      items: { $ref: '#/components/schemas/SourceField' }
+    SourceField:
+      type: string
+      description: A field of the returned documents.
+      x-index-names: { subfields: false, types: [keyword, text, number, date, boolean] }
+      enum: [_org, objectId, objectType, planType, creationDate, planName, issuer, planYear, validFrom, validTo, state, market, metalLevel, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, name, code, covered, coinsurance, deductibleApplies]
+    AnyField:
+      type: string
+      description: Any indexed field.
+      x-index-names: { also: [planId, relation, revision], types: [keyword, text, number, date, boolean] }
+      enum: [planId, relation, revision, _org, objectId, objectType, planType, creationDate, planName, planName.keyword, issuer, planYear, validFrom, validTo, state, market, metalLevel, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, name, name.keyword, code, covered, coinsurance, deductibleApplies]
+    WordsField:
+      type: string
+      description: A text or keyword field.
+      x-index-names: { types: [text, keyword] }
+      enum: [_org, objectId, objectType, planType, planName, planName.keyword, issuer, state, market, metalLevel, name, name.keyword, code, deductibleApplies]
+    GroupField:
+      type: string
+      description: A field to group by.
+      x-index-names: { also: [planId, relation], types: [keyword, number, date, boolean] }
+      enum: [planId, relation, _org, objectId, objectType, planType, creationDate, planName.keyword, issuer, planYear, validFrom, validTo, state, market, metalLevel, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, name.keyword, code, covered, coinsurance, deductibleApplies]
+    NumberField:
+      type: string
+      description: A numeric field.
+      x-index-names: { types: [number] }
+      enum: [planYear, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, coinsurance]
+    DateField:
+      type: string
+      description: A date field.
+      x-index-names: { types: [date] }
+      enum: [creationDate, validFrom, validTo]
+    Relation:
+      type: string
+      description: The role of an object in its plan. Accepts the relation or the property that contains the object.
+      x-index-relations: all
+      enum: [plan, planCostShare, linkedPlanService, linkedService, planserviceCostShare, benefit, planCostShares, linkedPlanServices, planserviceCostShares, benefits]
+    ParentRelation:
+      type: string
+      description: A relation that has children.
+      x-index-relations: parents
+      enum: [plan, linkedPlanService, linkedPlanServices]
+    ChildRelation:
+      type: string
+      description: A relation that has a parent.
+      x-index-relations: children
+      enum: [planCostShare, linkedPlanService, linkedService, planserviceCostShare, benefit, planCostShares, linkedPlanServices, planserviceCostShares, benefits]
+    SearchHighlight:
+      type: object
+      description: Returns the matching parts of texts, with tags around the matches.
+      additionalProperties: false
+      required: [fields]
+      properties:
+        fields: { $ref: '#/components/schemas/HighlightFields' }
+        pre_tags: { $ref: '#/components/schemas/HighlightTags' }
+        post_tags: { $ref: '#/components/schemas/HighlightTags' }
+        encoder: { type: string, enum: [default, html], description: '`html` escapes the text around the tags. By default `default`.' }
+    HighlightFields:
+      type: object
+      additionalProperties: false
+      minProperties: 1
+      x-index-properties: { text: HighlightField }
+      properties: { planName: { $ref: '#/components/schemas/HighlightField' },
+          name: { $ref: '#/components/schemas/HighlightField' } }
+    HighlightField:
+      type: object
+      additionalProperties: false
+      properties:
+        fragment_size: { type: integer, minimum: 10, maximum: 1000, description: By default 100. }
+        number_of_fragments: { type: integer, minimum: 0, maximum: 5, description: 'Use 0 to return the whole text. By default 5.' }
+    HighlightTags:
+      type: array
+      minItems: 1
+      maxItems: 1
+      items: { type: string, minLength: 1, maxLength: 64, pattern: '^[^\uD800-\uDFFF]*$', x-pattern-words: must not contain unpaired surrogates, example: <em> }
+    SearchAggregations:
+      type: object
+      description: Aggregations by a name of your choice.
+      maxProperties: 10
+      propertyNames: { $ref: '#/components/schemas/SearchName' }
+      additionalProperties: { $ref: '#/components/schemas/SearchAggregation' }
+    SearchAggregation:
+      type: object
+      description: >-
+        One kind of aggregation, optionally with nested `aggs`. At most two nested levels may return several buckets;
+        `filter`, `children` and `parent` may add three more levels.
+      additionalProperties: false
+      properties:
+        terms: { $ref: '#/components/schemas/TermsAggregation' }
+        stats: { $ref: '#/components/schemas/StatsAggregation' }
+        percentiles: { $ref: '#/components/schemas/PercentilesAggregation' }
+        range: { $ref: '#/components/schemas/RangeAggregation' }
+        histogram: { $ref: '#/components/schemas/HistogramAggregation' }
+        date_histogram: { $ref: '#/components/schemas/DateHistogramAggregation' }
+        filter: { $ref: '#/components/schemas/SearchQuery' }
+        children: { $ref: '#/components/schemas/JoinAggregation' }
+        parent: { $ref: '#/components/schemas/JoinAggregation' }
+        aggs: { $ref: '#/components/schemas/SearchAggregations' }
+    TermsAggregation:
+      type: object
+      description: One bucket for each of the most frequent values.
+      additionalProperties: false
+      required: [field]
+      properties:
+        field: { $ref: '#/components/schemas/GroupField' }
+        size: { type: integer, minimum: 1, maximum: 100, description: By default 10. }
+        missing:
+          description: The bucket for documents without the field, which are otherwise in none. Must be a value that the field could have.
+          anyOf:
+            - { title: a text, $ref: '#/components/schemas/SearchText' }
+            - { title: a number, type: number, format: double }
+            - { title: a boolean, type: boolean }
+          example: none
+        order:
+          type: object
+          additionalProperties: false
+          minProperties: 1
+          maxProperties: 1
+          properties:
+            _count: { type: string, enum: [desc] }
+            _key: { type: string, enum: [asc, desc] }
+    StatsAggregation:
+      type: object
+      description: Count, minimum, maximum, average and sum.
+      additionalProperties: false
+      required: [field]
+      properties:
+        field: { $ref: '#/components/schemas/NumberField' }
+    PercentilesAggregation:
+      type: object
+      description: The values below which these percentages of all values are. Approximate for many values.
+      additionalProperties: false
+      required: [field]
+      properties:
+        field: { $ref: '#/components/schemas/NumberField' }
+        percents:
+          type: array
+          minItems: 1
+          maxItems: 20
+          description: By default 1, 5, 25, 50, 75, 95 and 99.
+          items: { type: number, format: double, minimum: 0, maximum: 100 }
+          example: [50, 90]
+    RangeAggregation:
+      type: object
+      description: One bucket per range. `from` is inclusive, `to` exclusive.
+      additionalProperties: false
+      required: [field, ranges]
+      properties:
+        field: { $ref: '#/components/schemas/NumberField' }
+        ranges:
+          type: array
+          minItems: 1
+          maxItems: 20
+          items:
+            type: object
+            additionalProperties: false
+            minProperties: 1
+            properties:
+              key: { $ref: '#/components/schemas/SearchName' }
+              from: { type: number, format: double, example: 0 }
+              to: { type: number, format: double, example: 100 }
+    HistogramAggregation:
+      type: object
+      description: One bucket per interval within the bounds, at most 1000.
+      additionalProperties: false
+      required: [field, interval, hard_bounds]
+      properties:
+        field: { $ref: '#/components/schemas/NumberField' }
+        interval: { type: number, format: double, exclusiveMinimum: 0, example: 10 }
+        min_doc_count: { type: integer, minimum: 0, maximum: 1000000, description: By default 0. }
+        hard_bounds:
+          type: object
+          additionalProperties: false
+          required: [min, max]
+          properties:
+            min: { type: number, format: double, example: 0 }
+            max: { type: number, format: double, example: 1000 }
+    DateHistogramAggregation:
+      type: object
+      description: One bucket per calendar interval within the bounds, at most 1000.
+      additionalProperties: false
+      required: [field, calendar_interval, hard_bounds]
+      properties:
+        field: { $ref: '#/components/schemas/DateField' }
+        calendar_interval: { type: string, enum: [day, week, month, quarter, year] }
+        min_doc_count: { type: integer, minimum: 0, maximum: 1000000, description: By default 0. }
+        hard_bounds:
+          type: object
+          additionalProperties: false
+          required: [min, max]
+          properties:
+            min: { $ref: '#/components/schemas/CalendarDate' }
+            max: { $ref: '#/components/schemas/CalendarDate' }
+    JoinAggregation:
+      type: object
+      description: Moves to the child documents of this relation (`children`), or from them to their parents (`parent`).
+      additionalProperties: false
+      required: [type]
+      properties:
+        type: { $ref: '#/components/schemas/ChildRelation' }
+    SearchResult:
+      type: object
+      additionalProperties: false
+      required: [tookMs, partial, hits]
+      properties:
+        tookMs: { type: integer, format: int64, minimum: 0, description: Duration of the search in milliseconds. }
+        partial:
+          type: boolean
+          description: Whether results may be missing; see `reasons`.
+        reasons:
+          type: array
+          description: Why results may be missing, such as failed shards or a timeout.
+          items: { type: string }
+        total: { $ref: '#/components/schemas/SearchTotal' }
+        hits:
+          type: array
+          maxItems: 100
+          items: { $ref: '#/components/schemas/SearchHit' }
+        aggregations: { $ref: '#/components/schemas/SearchBuckets' }
+        cursor: { type: string, description: 'The cursor of the next page. Only with `paged`, and absent on the last page.' }
+    SearchTotal:
+      type: object
+      description: Number of matching documents. Absent if hits are not counted.
+      additionalProperties: false
+      required: [value, relation]
+      properties:
+        value: { type: integer, format: int64, minimum: 0 }
+        relation: { type: string, enum: [eq, gte], description: '`eq` if the number is exact, `gte` if there may be more.' }
+    SearchHit:
+      type: object
+      description: An object of a plan.
+      additionalProperties: false
+      required: [objectId, relation, planId, revision, etag, score]
+      properties:
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        relation: { $ref: '#/components/schemas/Relation' }
+        planId: { $ref: '#/components/schemas/ObjectId' }
+        _org: { $ref: '#/components/schemas/Org', description: 'Whose plan it is. Only if the token gives access to several organisations.' }
+        parentId: { $ref: '#/components/schemas/ObjectId' }
+        revision: { $ref: '#/components/schemas/RevisionNumber' }
+        etag:
+          $ref: '#/components/schemas/EntityTag'
+          description: The `ETag` of the plan at this revision. Send it in `If-Match` to change the plan.
+        score: { type: [number, 'null'], format: double, description: Relevance. Null if the hits are not sorted by score. }
+        sort:
+          type: array
+          description: The values that the hit was sorted by. Dates are milliseconds since 1970.
+          items: { type: [string, number, boolean, 'null'] }
+        source: { type: object, additionalProperties: true, description: 'The fields of the object, without the objects in it.' }
+        highlight:
+          type: object
+          description: Highlighted texts by field.
+          additionalProperties: { type: array, items: { type: string } }
+        innerHits:
+          type: object
+          description: Inner hits by name.
+          additionalProperties: { $ref: '#/components/schemas/SearchInnerResult' }
+    SearchInnerResult:
+      type: object
+      additionalProperties: false
+      required: [total, hits]
+      properties:
+        total: { $ref: '#/components/schemas/SearchTotal' }
+        hits:
+          type: array
+          maxItems: 10
+          items: { $ref: '#/components/schemas/SearchHit' }
+    SearchBuckets:
+      type: object
+      description: Aggregation results by name.
+      additionalProperties: { $ref: '#/components/schemas/SearchAggregationResult' }
+    SearchAggregationResult:
+      type: object
+      description: >-
+        Depending on the aggregation: `buckets`, the `docCount` of a single bucket, or statistics, which are null if
+        there are no documents.
+      additionalProperties: false
+      properties:
+        buckets:
+          type: array
+          maxItems: 1000
+          items: { $ref: '#/components/schemas/SearchBucket' }
+        otherDocCount: { type: integer, format: int64, minimum: 0, description: Documents that are in none of the buckets. }
+        docCount: { type: integer, format: int64, minimum: 0 }
+        count: { type: integer, format: int64, minimum: 0 }
+        min: { type: [number, 'null'], format: double }
+        max: { type: [number, 'null'], format: double }
+        avg: { type: [number, 'null'], format: double }
+        sum: { type: number, format: double }
+        percentiles:
+          type: array
+          maxItems: 20
+          items:
+            type: object
+            additionalProperties: false
+            required: [percent, value]
+            properties:
+              percent: { type: number, format: double, minimum: 0, maximum: 100 }
+              value: { type: [number, 'null'], format: double }
+        aggregations: { $ref: '#/components/schemas/SearchBuckets' }
+    SearchBucket:
+      type: object
+      additionalProperties: false
+      required: [key, docCount]
+      properties:
+        key: { type: [string, number, boolean], description: 'The value, the name of the range, or the start of the interval.' }
+        from: { type: number, format: double }
+        to: { type: number, format: double }
+        docCount: { type: integer, format: int64, minimum: 0 }
+        aggregations: { $ref: '#/components/schemas/SearchBuckets' }
+    Health:
+      type: object
+      additionalProperties: false
+      required: [status]
+      properties:
+        status: { type: string, const: ok }
+    Metrics:
+      type: string
+      description: Metrics in the Prometheus text format 0.0.4.
+    Problem:
+      type: object
+      description: An error (RFC 9457).
+      required: [type, title, status]
+      properties:
+        type: { type: string, format: uri, description: 'Identifies the kind of error: one of `ProblemType`, or one that a later version has added.' }
+        title: { type: string }
+        status: { type: integer, minimum: 400, maximum: 599 }
+        detail: { type: string, description: 'What went wrong, and what to do about it.' }
+        instance: { type: string, format: uri-reference, description: 'The id of the request, as `urn:planbase:trace:ID`. Include it when you report a problem: the log has the ID as `trace`.' }
+        owner: { $ref: '#/components/schemas/ObjectId' }
+        errors:
+          type: array
+          description: Everything that is wrong with the input, up to a limit.
+          items: { $ref: '#/components/schemas/Fault' }
+    ProblemType:
+      type: string
+      # `Problem` does not refer to it, so that a new kind breaks no client.
+      description: The kinds of errors of this version.
+      enum:
+        ['urn:planbase:problem:malformed-body', 'urn:planbase:problem:malformed-parameter',
+          'urn:planbase:problem:foreign-cursor', 'urn:planbase:problem:unauthenticated',
+          'urn:planbase:problem:invalid-token', 'urn:planbase:problem:insufficient-scope',
+          'urn:planbase:problem:foreign-org', 'urn:planbase:problem:not-found',
+          'urn:planbase:problem:method-not-allowed', 'urn:planbase:problem:not-acceptable',
+          'urn:planbase:problem:body-timeout', 'urn:planbase:problem:stalled',
+          'urn:planbase:problem:already-exists', 'urn:planbase:problem:object-owned',
+          'urn:planbase:problem:rebuild-running', 'urn:planbase:problem:patch-test-failed',
+          'urn:planbase:problem:undo-conflict',
+          'urn:planbase:problem:too-old', 'urn:planbase:problem:cursor-expired',
+          'urn:planbase:problem:precondition-failed', 'urn:planbase:problem:body-too-large',
+          'urn:planbase:problem:unsupported-media-type', 'urn:planbase:problem:invalid-body',
+          'urn:planbase:problem:invalid-result', 'urn:planbase:problem:patch-not-applicable',
+          'urn:planbase:problem:idempotency-key-reused', 'urn:planbase:problem:precondition-required',
+          'urn:planbase:problem:too-many-requests', 'urn:planbase:problem:internal',
+          'urn:planbase:problem:unavailable', 'urn:planbase:problem:outcome-unknown',
+          'urn:planbase:problem:stopping']
+    Fault:
+      type: object
+      additionalProperties: false
+      required: [pointer, detail]
+      properties:
+        pointer: { type: string, description: 'Where the error is: a JSON Pointer (RFC 6901) into the body, the name of a parameter, or for `undo-conflict` a place as in a `ValueChange`.' }
+        detail: { type: string, description: What is wrong. }
+        owner:
+          $ref: '#/components/schemas/ObjectId'
+          description: The plan that has this objectId. Only for 409 `object-owned`, if the caller may see that plan.
+
+# Messages on the broker. The generator makes their types, their validators and their JSON Schemas from these.
+x-messages:
+  announcement: { $ref: '#/components/schemas/Announcement' }
+  announcementBatch: { $ref: '#/components/schemas/AnnouncementBatch' }
+
+x-problem-base: 'urn:planbase:problem:'
+# The `detail` says what to do. It is sent where an answer has none of its own, and is the example in /docs.
+x-problems:
+  malformed-body:
+    status: 400
+    title: Malformed request body
+    detail: Send valid JSON in UTF-8, in which no name is repeated.
+  malformed-parameter:
+    status: 400
+    title: Invalid parameter
+    detail: Fix the parameters listed in `errors`.
+  foreign-cursor:
+    status: 400
+    title: Cursor belongs to another search
+    detail: Send the cursor with the unchanged search that returned it, or start again without one.
+  unauthenticated:
+    status: 401
+    title: Authentication required
+    detail: 'Send a token of the issuer as `Authorization: Bearer TOKEN`.'
+  invalid-token:
+    status: 401
+    title: Invalid bearer token
+    detail: Get a new token from the issuer.
+  insufficient-scope:
+    status: 403
+    title: Insufficient scope
+    detail: Use a token with the scope that `WWW-Authenticate` names.
+  foreign-org:
+    status: 403
+    title: Token belongs to another organisation
+    detail: Use a token of the organisation in `_org`.
+  not-found:
+    status: 404
+    title: Not found
+    detail: Check the path and the id, and whether the token belongs to the right organisation.
+  method-not-allowed:
+    status: 405
+    title: Method not allowed
+    detail: Use one of the methods in `Allow`.
+  not-acceptable:
+    status: 406
+    title: Not acceptable
+    detail: Name a media type in `Accept` that the operation returns.
+  body-timeout:
+    status: 408
+    title: Request body timed out
+    detail: Retry, and send the body without long pauses.
+  stalled:
+    status: 408
+    title: Client inactive for too long
+    detail: Continue the import from this line, and send lines without long pauses.
+  already-exists:
+    status: 409
+    title: Plan already exists
+    detail: Change the existing plan with its ETag in `If-Match`, or give the new one other objectIds.
+  object-owned:
+    status: 409
+    title: objectId already in use
+    detail: Give the objects in `errors` other objectIds, for example ones that begin with the id of their plan.
+  rebuild-running:
+    status: 409
+    title: Rebuild already running
+    detail: Wait for the rebuild in `Location`.
+  patch-test-failed:
+    status: 409
+    title: Patch test failed
+    detail: Read the plan again, and make a new patch.
+  undo-conflict:
+    status: 409
+    title: Change cannot be undone
+    detail: Change the places listed in `errors` yourself.
+  too-old:
+    status: 410
+    title: Position too old
+    detail: Read all plans again by an export, then continue from its `Change-Token`.
+  cursor-expired:
+    status: 410
+    title: Cursor expired
+    detail: Start the search again without a cursor.
+  precondition-failed:
+    status: 412
+    title: Precondition failed
+    detail: Read the plan again, and repeat your change with its current ETag.
+  body-too-large:
+    status: 413
+    title: Request body too large
+    detail: Send a smaller body.
+  unsupported-media-type:
+    status: 415
+    title: Unsupported media type
+    detail: Send a `Content-Type` that the operation accepts, and no `Content-Encoding`.
+  invalid-body:
+    status: 422
+    title: Invalid request body
+    detail: Fix the places listed in `errors`.
+  invalid-result:
+    status: 422
+    title: Patch would make the plan invalid
+    detail: Change the patch so that the places listed in `errors` become valid.
+  patch-not-applicable:
+    status: 422
+    title: Patch cannot be applied
+    detail: Read the plan again, and use only paths that it has.
+  idempotency-key-reused:
+    status: 422
+    title: Idempotency key already used
+    detail: Use a new `Idempotency-Key` for a new request.
+  precondition-required:
+    status: 428
+    title: Precondition required
+    detail: Read the plan, then send its ETag in `If-Match`.
+  too-many-requests:
+    status: 429
+    title: Too many concurrent requests
+    detail: Finish one of your open requests, or retry after `Retry-After` seconds.
+  internal:
+    status: 500
+    title: Internal server error
+    detail: Report the error with its `instance`.
+  unavailable:
+    status: 503
+    title: Service unavailable
+    detail: Retry after `Retry-After` seconds.
+  outcome-unknown:
+    status: 503
+    title: Write may have succeeded
+    detail: Retry with the same `Idempotency-Key`, or read the plan to see whether it was written.
+  stopping:
+    status: 503
+    title: Server is shutting down
+    detail: Send requests to another instance.
