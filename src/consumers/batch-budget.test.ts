@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { BatchBudget } from './batch-pace.ts';
+import { BatchBudget } from './batch-budget.ts';
 
 const max = { plans: 250, bytes: 8_388_608 };
 

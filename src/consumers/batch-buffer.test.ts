@@ -28,7 +28,7 @@ const keys = (groups: readonly { readonly key: string }[]) => groups.map(({ key 
 test('groups messages about the same plan at the position of the first', async () => {
   const buffer = newBuffer(delivery('a'), delivery('b'), delivery('a', { mayRepeat: true }));
   expect(buffer.size).toBe(3);
-  const groups = await buffer.take(10, 0, 0);
+  const groups = await buffer.take(10);
   expect(groups.map(({ key, deliveries, mayRepeat }) => [key, deliveries.length, mayRepeat])).toEqual([
     ['a', 2, true],
     ['b', 1, false],
@@ -38,11 +38,11 @@ test('groups messages about the same plan at the position of the first', async (
 
 test('puts returned groups first, merged with messages that arrived meanwhile', async () => {
   const buffer = newBuffer(delivery('a'), delivery('b'));
-  const [a, b] = await buffer.take(2, 0, 0);
+  const [a, b] = await buffer.take(2);
   buffer.add(delivery('c'));
   buffer.add(delivery('b'));
   if (a && b) buffer.putBack([a, b, a]);
-  const groups = await buffer.take(10, 0, 0);
+  const groups = await buffer.take(10);
   expect(groups.map(({ key, deliveries }) => [key, deliveries.length])).toEqual([
     ['a', 2],
     ['b', 2],
@@ -52,13 +52,13 @@ test('puts returned groups first, merged with messages that arrived meanwhile', 
 
 test('takes an urgent message without lingering', async () => {
   const buffer = newBuffer(delivery('a', { isUrgent: true }), delivery('b'));
-  expect(keys(await buffer.take(10, 60_000, 60_000))).toEqual(['a', 'b']);
+  expect(keys(await buffer.take(10, { waitMs: 60_000, lingerMs: 60_000 }))).toEqual(['a', 'b']);
 });
 
 test('never collects for too short a time', async () => {
   for (let i = 0; i < 20; i++) {
     const dueMs = performance.now() + 1 + i / 20;
-    await newBuffer(delivery('a')).take(10, 0, 0, dueMs);
+    await newBuffer(delivery('a')).take(10, { collectUntil: dueMs });
     expect(performance.now()).toBeGreaterThanOrEqual(dueMs);
   }
 });
@@ -70,23 +70,23 @@ test('collects until a time, an urgent message, or a backlog', async () => {
     [2, { isUrgent: true }],
   ] as const) {
     const buffer = newBuffer(delivery('1'));
-    const taken = buffer.take(100, 0, 60_000, laterMs);
+    const taken = buffer.take(100, { waitMs: 60_000, collectUntil: laterMs });
     for (let i = 2; i <= count; i++) buffer.add(delivery(`${i}`, more));
     expect(await taken).toHaveLength(count);
   }
-  expect(keys(await newBuffer(delivery('a')).take(3, 60_000, 60_000, performance.now() - 1))).toEqual(['a']);
+  expect(keys(await newBuffer(delivery('a')).take(3, { waitMs: 60_000, collectUntil: performance.now() - 1, lingerMs: 60_000 }))).toEqual(['a']);
 });
 
 test('collects no longer when it is woken', async () => {
   const buffer = newBuffer(delivery('a'));
-  const taken = buffer.take(10, 0, 0, performance.now() + 60_000);
+  const taken = buffer.take(10, { collectUntil: performance.now() + 60_000 });
   buffer.wake();
   expect(keys(await taken)).toEqual(['a']);
 });
 
 test('takes a message that arrives after others were dropped', async () => {
   const buffer = newBuffer();
-  const taken = buffer.take(10, 0, 60_000);
+  const taken = buffer.take(10, { waitMs: 60_000 });
   buffer.dropLost();
   buffer.add(delivery('a'));
   expect(keys(await taken)).toEqual(['a']);
@@ -94,7 +94,7 @@ test('takes a message that arrives after others were dropped', async () => {
 
 test('takes messages about a single plan without lingering', async () => {
   const buffer = newBuffer(delivery('a'), delivery('a'));
-  expect(keys(await buffer.take(10, 60_000, 60_000))).toEqual(['a']);
+  expect(keys(await buffer.take(10, { waitMs: 60_000, lingerMs: 60_000 }))).toEqual(['a']);
 });
 
 test('drops messages that the broker has taken back', async () => {
@@ -112,7 +112,7 @@ test('retries failed groups with their new messages, the latest failure last', a
   const buffer = newBuffer(delivery('a'), delivery('b'), delivery('c'));
   const retries = new Retries();
   expect(retries.isEmpty).toBe(true);
-  retries.record(await buffer.take(3, 0, 0), toGroups('a', 'b'));
+  retries.record(await buffer.take(3), toGroups('a', 'b'));
   expect(retries.dueMs).toBeGreaterThan(performance.now());
   buffer.add(delivery('a'));
   expect(keys(retries.absorb(toGroups('b', 'd')))).toEqual(['d']);

@@ -40,6 +40,16 @@ export interface DeliveryGroup {
   readonly mayRepeat: boolean;
 }
 
+/** How long `take` waits. By default, not at all. */
+export interface TakeOptions {
+  /** How long to wait for a first delivery. */
+  readonly waitMs?: number;
+  /** The time of `performance.now()` until which further deliveries are collected. */
+  readonly collectUntil?: number;
+  /** If that time has passed, and several deliveries have arrived: how long to wait for more. */
+  readonly lingerMs?: number;
+}
+
 /** With more groups, a consumer has a backlog, and does not wait for others. */
 const maxCollected = 50;
 
@@ -121,14 +131,11 @@ export class BatchBuffer {
     this.#waiting?.end.abort();
   }
 
-  /**
-   * Waits up to `waitMs` for a first delivery, then for more: until `dueMs`, or for `lingerMs` if several have arrived.
-   * Waits no longer if one is urgent, or many have arrived. Returns at most `max` groups.
-   */
-  async take(max: number, lingerMs: number, waitMs: number, dueMs = 0): Promise<DeliveryGroup[]> {
+  /** Removes and returns at most `max` groups. Stops waiting as soon as a delivery is urgent, or many have arrived. */
+  async take(max: number, { waitMs = 0, collectUntil = 0, lingerMs = 0 }: TakeOptions = {}): Promise<DeliveryGroup[]> {
     if (this.#groups.size === 0) await this.#wait(waitMs, () => this.#groups.size > 0);
     // Timers count whole milliseconds. If this one ended early, the bulk would not refresh the index, as nothing is due.
-    const collectMs = Math.ceil(dueMs - performance.now());
+    const collectMs = Math.ceil(collectUntil - performance.now());
     if (this.#groups.size > 0 && collectMs > 0) {
       await this.#wait(collectMs, () => this.#isComplete());
     } else if (this.#groups.size > 1 && this.#groups.size < max) {

@@ -6,7 +6,8 @@ import type { ProjectionMeter } from '../metrics/projection.ts';
 import type { Looks } from '../store/indexing/looks.ts';
 import type { WrittenPlan } from '../store/indexing/projection.ts';
 import { type BatchBuffer, type DeliveryGroup, isAwaited } from './batch-buffer.ts';
-import { BatchBudget, RefreshSchedule } from './batch-pace.ts';
+import { BatchBudget } from './batch-budget.ts';
+import { RefreshSchedule } from './refresh-schedule.ts';
 import { Retries } from './batch-retries.ts';
 import type { Lane } from './queues/topology.ts';
 import { refreshAndMark, type WriteDeps, writeBatch } from './search/write-batch.ts';
@@ -157,9 +158,9 @@ export class BatchLoop {
     this.#retriedLast = nowMs >= this.#retries.dueMs && !(this.#retriedLast && !this.#buffer.isEmpty);
     if (this.#retriedLast) return this.#retries.next(plans, this.#buffer);
     const waitMs = Math.max(Math.min(idleMs, Math.min(refreshDueMs, this.#retries.dueMs) - nowMs), 0);
-    const dueMs = this.#hasMore ? 0 : this.#schedule.dueMs();
+    const collectUntil = this.#hasMore ? 0 : this.#schedule.dueMs();
     const taken = await retry(this.#stall, this.#signal, () =>
-      this.#buffer.take(plans, this.#deps.batchLingerMs, waitMs, dueMs),
+      this.#buffer.take(plans, { waitMs, collectUntil, lingerMs: this.#deps.batchLingerMs }),
     );
     return this.#retries.absorb(taken);
   }

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { RefreshSchedule } from './batch-pace.ts';
+import { RefreshSchedule } from './refresh-schedule.ts';
 
 test('refreshes more often than its interval if that is cheap, and less often during a backlog', () => {
   const schedule = new RefreshSchedule(1_000);

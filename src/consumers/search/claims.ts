@@ -2,7 +2,7 @@ import { failpoint } from '../../lib/failpoint.ts';
 import type { SearchMeter } from '../../metrics/search.ts';
 import type { Store } from '../../store/connection.ts';
 import { claimPlans } from '../../store/indexing/claims.ts';
-import { BatchBuffer, type DeliveryGroup } from '../batch-buffer.ts';
+import { BatchBuffer, type DeliveryGroup, type TakeOptions } from '../batch-buffer.ts';
 
 /**
  * Minimum and maximum duration of a claim, as multiples of a lease. Plans must be marked before, or others write them
@@ -64,10 +64,10 @@ export class Claims extends BatchBuffer {
   }
 
   /** Returns claimed plans. Claims up to `max` if there are none, or waits up to `waitMs` until some may be due. */
-  override async take(max: number, _lingerMs: number, waitMs: number): Promise<DeliveryGroup[]> {
+  override async take(max: number, { waitMs = 0 }: TakeOptions = {}): Promise<DeliveryGroup[]> {
     this.dropLost();
     if (super.isEmpty && performance.now() >= this.#dueMs) await this.#claim(max);
-    return super.take(max, 0, Math.min(waitMs, Math.max(this.#dueMs - performance.now(), 0)));
+    return super.take(max, { waitMs: Math.min(waitMs, Math.max(this.#dueMs - performance.now(), 0)) });
   }
 
   /** Gives plans back that were not written. */

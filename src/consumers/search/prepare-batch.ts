@@ -13,7 +13,7 @@ import {
   targetGenerations,
   type WrittenPlan,
 } from '../../store/indexing/projection.ts';
-import type { BatchLimits } from '../batch-pace.ts';
+import type { BatchLimits } from '../batch-budget.ts';
 import { type ConflictOutcome, findVersionConflicts, rewriteAbove } from './version-conflicts.ts';
 
 /**

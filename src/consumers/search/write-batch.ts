@@ -6,7 +6,7 @@ import type { SearchMeter } from '../../metrics/search.ts';
 import { failPlan, mark, targetGenerations, type WrittenPlan } from '../../store/indexing/projection.ts';
 import { recordSpans } from '../../tracing/trace.ts';
 import type { DeliveryGroup } from '../batch-buffer.ts';
-import type { BatchLimits } from '../batch-pace.ts';
+import type { BatchLimits } from '../batch-budget.ts';
 import { logEntry } from '../entries.ts';
 import type { Claims } from './claims.ts';
 import { type BatchDeps, type Prepared, prepare } from './prepare-batch.ts';
