@@ -24,7 +24,7 @@ const isUntold = (state: State, { bounds }: Model): boolean =>
 
 function aliasFault(state: State): string | undefined {
   // The index was removed, and the index reconciler will create another one.
-  if (isUnnoticed(state) || state.redis.unmade === 1) return undefined;
+  if (isUnnoticed(state) || state.redis.isLiveUncreated === 1) return undefined;
   return exists(state, state.alias) ? undefined : 'the alias points to no generation';
 }
 

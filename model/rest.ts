@@ -30,7 +30,7 @@ export function isAtRest(state: State, model: Model): boolean {
   if (!isIdle(state) || state.messages !== 0 || state.redelivered !== 0) return false;
   if (redis.plans.some(({ pending }) => pending !== 0)) return false;
   if (model.bounds.rebuilds > 0 && isRebuilding(state)) return false;
-  if (redis.liveless === 1 || redis.unmade === 1) return false;
+  if (redis.hasNoLive === 1 || redis.isLiveUncreated === 1) return false;
   if (isLiveLost(model.bounds) && (!exists(state, redis.live) || redis.seedDoubts === 1)) return false;
   if (model.bounds.historyConsumers > 0 && !isHistoryAtRest(redis)) return false;
   if (model.bounds.historyWipes > 0 && !isGuarded(state)) return false;

@@ -76,9 +76,9 @@ const makeRedis = (bounds: Bounds) => ({
   /** The live index was lost, so these plans also count as pending from the lowest score. */
   seedDoubts: 0,
   /** The live generation has its name, but its index does not exist yet. */
-  unmade: 0,
+  isLiveUncreated: 0,
   /** Redis has lost all data and has no live generation. */
-  liveless: 0,
+  hasNoLive: 0,
   /** The history index that Redis knows; 0 if none. */
   historyKnown: 0,
   /** Position in `changes`, counted from 1, where the replay to the history continues; 0 without a replay. */
@@ -187,7 +187,7 @@ export function initialState(bounds: Bounds) {
     refusalsLeft: bounds.refusals,
     nextRefusalsLeft: bounds.nextRefusals,
     /** The mapping was repaired, so the index accepts all content. */
-    mended: 0,
+    isMappingFixed: 0,
     historyRefusalsLeft: bounds.historyRefusals,
     historyWipesLeft: bounds.historyWipes,
     wipesLeft: bounds.wipes,

@@ -159,7 +159,7 @@ function send(state: State, p: number, inFlight: InFlight, part: Part | undefine
 
 function refuses(state: State, inFlight: InFlight, slot: number): boolean {
   if (inFlight.bad === 2) return at(state.generations, slot - 1).strict === 1;
-  return inFlight.bad === 1 && state.mended === 0;
+  return inFlight.bad === 1 && state.isMappingFixed === 0;
 }
 
 /** Records which index rejected the plan. The rebuild handles plans that only the next generation rejects. */

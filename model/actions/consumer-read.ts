@@ -26,7 +26,7 @@ export const read: Action = {
     const consumer = at(state.consumers, c);
     const inFlight = at(consumer.inFlight, p);
     // Redis is empty and has no live generation.
-    if (state.redis.liveless === 1 || !isReplicated(state, model)) return false;
+    if (state.redis.hasNoLive === 1 || !isReplicated(state, model)) return false;
     if (cause === causes.failure) {
       if (inFlight.stage !== stages.again) return false;
       load(inFlight, state, p, true, rules.retryDeletesAll, model);

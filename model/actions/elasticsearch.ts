@@ -21,8 +21,8 @@ export const repair: Action = {
   name: 'elasticsearch.repair',
   when: ({ refusals }) => refusals > 0,
   apply(state) {
-    if (state.mended === 1 || state.refusalsLeft > 0) return false;
-    state.mended = 1;
+    if (state.isMappingFixed === 1 || state.refusalsLeft > 0) return false;
+    state.isMappingFixed = 1;
     return true;
   },
   describe: () => 'the mapping is repaired: nothing is refused any more',

@@ -9,7 +9,7 @@ import { forgetProgress, retryFailed } from './rebuild.ts';
 
 /** Whether the live index is missing and Redis does not know it yet. */
 export const isUnnoticed = (state: State): boolean =>
-  !exists(state, state.redis.live) && state.redis.unmade === 0 && state.alias === state.redis.live;
+  !exists(state, state.redis.live) && state.redis.isLiveUncreated === 0 && state.alias === state.redis.live;
 
 /**
  * The live index is missing. One Redis function gives the live generation a new name and a new epoch, makes all plans
@@ -22,7 +22,7 @@ export const replaceLive: Action = {
     const { redis } = state;
     if (!isUnnoticed(state)) return false;
     forgetSlot(state, redis.live);
-    redis.unmade = 1;
+    redis.isLiveUncreated = 1;
     redis.epoch = freshToken;
     redis.next = 0;
     redis.closed = 0;
@@ -47,14 +47,14 @@ export const beginLive: Action = {
   when: ({ empties }) => empties > 0,
   apply(state, _choice, { rules }) {
     const { redis } = state;
-    if (redis.liveless === 0) return false;
-    redis.liveless = 0;
+    if (redis.hasNoLive === 0) return false;
+    redis.hasNoLive = 0;
     redis.epoch = freshToken;
     if (rules.emptyStartsOver) {
       // Nobody writes to the existing index any more.
       forgetSlot(state, redis.live);
       empty(state, redis.live, false);
-      redis.unmade = 1;
+      redis.isLiveUncreated = 1;
     }
     redis.seedDoubts = 1;
     noteRange(redis);
@@ -69,8 +69,8 @@ export const createLive: Action = {
   when: isLiveLost,
   apply(state) {
     const { redis } = state;
-    if (redis.unmade === 0) return false;
-    redis.unmade = 0;
+    if (redis.isLiveUncreated === 0) return false;
+    redis.isLiveUncreated = 0;
     empty(state, redis.live, true);
     state.alias = redis.live;
     return true;

@@ -15,7 +15,7 @@ export const comeBackEmpty: Action = {
     state.redis = initialState(bounds).redis;
     // No process has read in this epoch.
     state.redis.epoch = freshToken;
-    state.redis.liveless = 1;
+    state.redis.hasNoLive = 1;
     return true;
   },
   describe: () => 'Redis comes back empty',

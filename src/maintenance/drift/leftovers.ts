@@ -19,7 +19,9 @@ export async function dropLeftovers({ store, search, logger }: IndexDeps, indice
     if (hasAlias || !names.isGeneration(index)) continue;
     const id = index.slice(`${names.plans}-`.length);
     const rebuild = await failpoint('rebuild.read', () => readRebuild(store, id));
-    if (rebuild?.runs ?? Date.now() - createdMs < minAgeMs) continue;
+    const isNew = Date.now() - createdMs < minAgeMs;
+    const mayBeNeeded = rebuild === undefined ? isNew : rebuild.runs;
+    if (mayBeNeeded) continue;
     // Afterwards, because the rebuild may just have finished.
     const used = await failpoint('rebuild.generations', () => readGenerations(store));
     if (used === undefined || used.live === index || used.next === index) continue;

@@ -1,4 +1,4 @@
--- Converts a store of format 1, which commit 35fe549 has written, to the present one. In format 2:
+-- Converts a store of format 1, which commit 35fe549 has written, to the present format. In format 1:
 --   - Entries of the stream had no `size`, and contained long bodies, too.
 --   - Plans had the lists of their objects, and of those that were leaving them, as JSON.
 --   - There were no lists of single organisations.
