@@ -74,7 +74,15 @@ test('collects until a time, an urgent message, or a backlog', async () => {
     for (let i = 2; i <= count; i++) buffer.add(delivery(`${i}`, more));
     expect(await taken).toHaveLength(count);
   }
-  expect(keys(await newBuffer(delivery('a')).take(3, { waitMs: 60_000, collectUntil: performance.now() - 1, lingerMs: 60_000 }))).toEqual(['a']);
+  expect(
+    keys(
+      await newBuffer(delivery('a')).take(3, {
+        waitMs: 60_000,
+        collectUntil: performance.now() - 1,
+        lingerMs: 60_000,
+      }),
+    ),
+  ).toEqual(['a']);
 });
 
 test('collects no longer when it is woken', async () => {

@@ -132,7 +132,10 @@ export class BatchBuffer {
   }
 
   /** Removes and returns at most `max` groups. Stops waiting as soon as a delivery is urgent, or many have arrived. */
-  async take(max: number, { waitMs = 0, collectUntil = 0, lingerMs = 0 }: TakeOptions = {}): Promise<DeliveryGroup[]> {
+  async take(
+    max: number,
+    { waitMs = 0, collectUntil = 0, lingerMs = 0 }: TakeOptions = {},
+  ): Promise<DeliveryGroup[]> {
     if (this.#groups.size === 0) await this.#wait(waitMs, () => this.#groups.size > 0);
     // Timers count whole milliseconds. If this one ended early, the bulk would not refresh the index, as nothing is due.
     const collectMs = Math.ceil(collectUntil - performance.now());

@@ -5,11 +5,11 @@ import { backoffMs, retry } from '../lib/retry.ts';
 import type { ProjectionMeter } from '../metrics/projection.ts';
 import type { Looks } from '../store/indexing/looks.ts';
 import type { WrittenPlan } from '../store/indexing/projection.ts';
-import { type BatchBuffer, type DeliveryGroup, isAwaited } from './batch-buffer.ts';
 import { BatchBudget } from './batch-budget.ts';
-import { RefreshSchedule } from './refresh-schedule.ts';
+import { type BatchBuffer, type DeliveryGroup, isAwaited } from './batch-buffer.ts';
 import { Retries } from './batch-retries.ts';
 import type { Lane } from './queues/topology.ts';
+import { RefreshSchedule } from './refresh-schedule.ts';
 import { refreshAndMark, type WriteDeps, writeBatch } from './search/write-batch.ts';
 import type { StallReporter } from './stall-reporter.ts';
 
