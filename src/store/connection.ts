@@ -149,7 +149,9 @@ export function openStore(address: string | RedisAddress, logger: Logger, names 
 /** A dedicated connection for blocking reads. */
 export type Blocking = Redis;
 
-/** Longer than any read blocks. */
+/** No read may block for longer, or its connection would count as dead. A longer wait takes several reads. */
+export const maxBlockMs = 2_000;
+/** Longer than `maxBlockMs`, also when it is halved for Sentinels. */
 const blockingAnswerMs = 5_000;
 
 /** Opens a connection for blocking reads, without pipelining. */

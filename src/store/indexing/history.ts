@@ -1,6 +1,6 @@
 import { untilReplicated } from '../barrier.ts';
 import type { Caller } from '../commit.ts';
-import { type Blocking, redisNowMs, type Store } from '../connection.ts';
+import { type Blocking, maxBlockMs, redisNowMs, type Store } from '../connection.ts';
 import type { DeadLetterSummary, StoredMessage } from '../dead-letters.ts';
 import { mapRedisErrors } from '../errors.ts';
 import { makeRevision, parseEach, type RawEntry, type Revision, readBodies } from '../feed/stream.ts';
@@ -53,13 +53,16 @@ export async function untilChanged(
   head: string,
   ms: number,
 ): Promise<void> {
-  await blocking.xread('COUNT', 1, 'BLOCK', ms, 'STREAMS', names.changes, `${head}-0`);
+  await blocking.xread('COUNT', 1, 'BLOCK', Math.min(ms, maxBlockMs), 'STREAMS', names.changes, `${head}-0`);
 }
 
 /** Waits up to `ms` until a client waits for a pending revision. `blocking` must be a dedicated connection. */
 export async function untilAwaited({ names }: Store, blocking: Blocking, ms: number): Promise<void> {
-  // Without a time, Redis would wait for ever.
-  if (ms >= 1) await blocking.bzpopmin(names.key('awaited:history'), ms / 1_000);
+  // With a time of 0, Redis would wait forever.
+  for (let leftMs = ms; leftMs >= 1; leftMs -= maxBlockMs) {
+    const blockS = Math.min(leftMs, maxBlockMs) / 1_000;
+    if ((await blocking.bzpopmin(names.key('awaited:history'), blockS)) !== null) return;
+  }
 }
 
 /**
