@@ -17,14 +17,14 @@ test.each(['91b6455', 'b7f022f6', 'b2d8ee44'].filter(hasCommit))(
     mkdirSync(own);
     await runCommand(['sh', '-c', `git archive ${commit} | tar -x -C ${own}`], { cwd: root });
     // Only the packages, and the addresses and tokens of the running instance, come from today's code.
-    for (const path of ['node_modules', 'test/support']) {
+    for (const path of ['node_modules', 'cli', 'local', 'test/support']) {
       rmSync(join(own, path), { recursive: true, force: true });
       symlinkSync(join(root, path), join(own, path));
     }
-    // The programs expect the example plans of their own release.
-    const examples = Bun.file(join(own, 'local/examples.ts'));
-    if (await examples.exists())
-      await examples.write((await examples.text()).replace('instance.root', JSON.stringify(own)));
+    // The helper that loads the example plans has moved.
+    const customer = Bun.file(join(own, 'test/clients/customer.ts'));
+    if (await customer.exists())
+      await customer.write((await customer.text()).replace('local/examples.ts', 'cli/examples.ts'));
     // They search right after a write, which is answered 503 if a slow machine needs more than 5 s to index it.
     const options = ['--cwd', own, '--timeout', '60000', '--retry', '5'];
     const tests = readdirSync(join(own, 'test/clients')).filter((name) => /^[a-z]+\.test\.ts$/.test(name));

@@ -71,11 +71,13 @@ const releases = readdirSync(folder)
   .filter((name) => name.endsWith('.yaml'))
   .map((name) => basename(name, '.yaml'));
 
-/** oasdiff takes a format for another type, but these accept the same numbers. */
-const today = readFileSync('openapi.yaml', 'utf8').replaceAll(/(, )?\bformat: (int64|double)\b/g, '');
+const contract = readFileSync('openapi.yaml', 'utf8');
+/** For releases without them: oasdiff takes a format for another type, but these accept the same numbers. */
+const withoutFormats = contract.replaceAll(/(, )?\bformat: (int64|double)\b/g, '');
 
 /** Returns the changes that break clients of `released`, or may break them, as `METHOD PATH RULE`. */
 function findBreaks(released: string): string[] {
+  const today = readFileSync(released, 'utf8').includes('format: double') ? contract : withoutFormats;
   const command = [oasdiff ?? '', 'breaking', '--format', 'json', released, '-'];
   const { success, stdout, stderr } = Bun.spawnSync(command, { stdin: Buffer.from(today) });
   if (!success) throw new Error(`oasdiff failed: ${stderr}`);

@@ -254,8 +254,13 @@ async function readChanges(redis: Redis): Promise<Change[]> {
       fields.flatMap((name, at) => (at % 2 ? [] : [[name, fields[at + 1] ?? '']])) as never,
     );
     const { plan, operation, org, actor, at } = JSON.parse(String(values.get('change')));
-    // Format 2 has longer bodies in keys of their own.
-    const body = String(values.get('body') ?? (await redis.get(`{planbase}:body:${revision}`)) ?? '');
+    // Longer bodies have keys of their own, except that format 3 keeps the newest one only in the plan.
+    const stored =
+      values.get('body') ??
+      (await redis.get(`{planbase}:body:${revision}`)) ??
+      (await redis.hget(`{planbase}:plan:${plan}`, 'body'));
+    const body = operation === 'delete' ? '' : String(stored ?? '');
+    if (operation !== 'delete' && body === '') throw new Error(`revision ${revision} has no body`);
     changes.push({ revision, plan, operation, org, actor, at, body });
   }
   return changes;
