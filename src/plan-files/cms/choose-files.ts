@@ -1,6 +1,5 @@
 import { ExplainedError } from '../../lib/explained-error.ts';
-import type { CmsName } from '../recognise.ts';
-import { nameOf } from '../sheets/decode.ts';
+import type { CmsName } from './kinds.ts';
 import type { PremiumFiles } from './premiums.ts';
 import type { CmsFile } from './rows.ts';
 
@@ -19,7 +18,7 @@ export function chooseCmsFiles(files: readonly (CmsFile & { readonly cms: CmsNam
 } {
   const find = (name: CmsName): CmsFile | undefined => files.find(({ cms }) => cms === name);
   const refuse = (problem: string): never => {
-    const found = files.map(({ file, cms }) => `${nameOf(file)} is the ${cms} file of CMS.`);
+    const found = files.map(({ file, cms }) => `${file} is the ${cms} file of CMS.`);
     throw new ExplainedError([...found, problem].join(' '));
   };
   const names = files.map(({ cms }) => cms);

@@ -1,6 +1,5 @@
 import { equal, type JsonObject } from '../../json/value.ts';
 import { type BenefitDraft, makePlan } from '../../plan/make.ts';
-import { nameOf } from '../sheets/decode.ts';
 import type { Row, UnreadableCell } from '../sheets/row.ts';
 import { type StatedPlan, stateWholePlan } from '../stated-plan.ts';
 import { readBenefit, readPlan, toPremiumKeys } from './plan.ts';
@@ -58,7 +57,7 @@ export async function* readCmsFiles(
     if (!lastRows.has(key)) bare.set(key, number);
   }
   const lost = new Map([...lastRows].filter(([key]) => !drafts.has(key)));
-  const plansName = nameOf(files.plans.file);
+  const plansName = files.plans.file;
   reportPlans(report, plansName, repeated, 'has several rows, of which the first is used');
 
   const finish = (key: string, { id, planYear, draft, keys, benefits, cells }: CmsPlan): StatedPlan => {
@@ -73,7 +72,7 @@ export async function* readCmsFiles(
   };
   for (const [key, plan] of drafts) if (bare.has(key)) yield finish(key, plan);
   if (files.benefits === undefined) return;
-  const benefitsName = nameOf(files.benefits.file);
+  const benefitsName = files.benefits.file;
   reportPlans(report, plansName, bare, `has no benefits in ${benefitsName}`);
   reportPlans(report, benefitsName, lost, `is not in ${plansName}, so its benefits are left out`);
   for await (const { row, number, cells } of readCmsRows(files.benefits, 'PlanId', benefitColumns)) {
@@ -115,7 +114,7 @@ async function findLastRows(benefits: CmsFile | undefined, report: Report) {
       hasYears = columns.findMissing(['BusinessYear']) === undefined;
       if (columns.findMissing([priceColumns]) !== undefined) {
         const problem = 'is missing, so benefits have no prices';
-        report({ file: nameOf(benefits.file), row: 1, column: priceColumns, value: '', problem });
+        report({ file: benefits.file, row: 1, column: priceColumns, value: '', problem });
       }
     }
     lastRows.set(toPlanYear(row), number);

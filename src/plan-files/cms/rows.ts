@@ -1,14 +1,10 @@
 import { ExplainedError } from '../../lib/explained-error.ts';
-import { parseCsv } from '../sheets/csv.ts';
-import { type NamedFile, nameOf } from '../sheets/decode.ts';
-import { Row, type UnreadableCell } from '../sheets/row.ts';
+import { Row, textOf, type UnreadableCell } from '../sheets/row.ts';
+import type { Table } from '../sheets/table.ts';
 import { CmsColumns } from './columns.ts';
 
 /** A file of CMS. */
-export interface CmsFile {
-  readonly file: NamedFile;
-  readonly delimiter: string;
-}
+export type CmsFile = Table;
 
 /**
  * Yields each row of a file of CMS, with the cells that were found unreadable so far.
@@ -16,11 +12,11 @@ export interface CmsFile {
  * @param key a column by which the header is found: a title may stand above it
  * @throws {ExplainedError} if the file lacks a needed column
  */
-export async function* readCmsRows({ file, delimiter }: CmsFile, key: string, needed: readonly string[]) {
-  const name = nameOf(file);
+export async function* readCmsRows(table: CmsFile, key: string, needed: readonly string[]) {
+  const name = table.file;
   let columns: CmsColumns | undefined;
   let number = 0;
-  for await (const cells of parseCsv(file, delimiter)) {
+  for await (const cells of table.rows()) {
     number++;
     if (cells.every((cell) => cell === '')) continue;
     if (columns !== undefined) {
@@ -30,7 +26,7 @@ export async function* readCmsRows({ file, delimiter }: CmsFile, key: string, ne
       yield { row, number, columns, cells: unreadable };
       continue;
     }
-    const found = new CmsColumns(cells);
+    const found = new CmsColumns(cells.map(textOf));
     if (found.get(key) < 0) continue;
     columns = found;
     const missing = found.findMissing(needed);

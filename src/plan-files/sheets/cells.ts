@@ -1,9 +1,44 @@
 import type { components } from '../../routes/generated/types.ts';
-import { american, type Notation } from './notation.ts';
+import { american, exact, type Notation } from './notation.ts';
 
 /** Whether a cell states that a value does not apply. */
 export const saysNothing = (text: string): boolean =>
   /^(?:|(?:per (?:person|group) )?not applicable|n\/?a|none|[-\u2013\u2014])$/i.test(text);
+
+/** Takes any text. */
+export const readText = (text: string): string => text;
+
+export function readYesNo(text: string): boolean | undefined {
+  if (/^(?:yes|y|true|1)$/i.test(text)) return true;
+  return /^(?:no|n|false|0)$/i.test(text) ? false : undefined;
+}
+
+/** Reads a count or a code, also as pandas and spreadsheets write it: `3`, `03`, `3.0`, `3,00`. */
+export function readWhole(text: string): number | undefined {
+  const [, digits] = /^(\d{1,9})(?:[.,]00?)?$/.exec(text) ?? [];
+  return digits === undefined ? undefined : Number(digits);
+}
+
+/** Reads `2026`, also as a spreadsheet may write it: `2,026`, `2026.0` or `2.026E+03`. */
+export function readYear(text: string): number | undefined {
+  const year = Number(text.replace(/^(\d)[,.\s](\d{3})$/, '$1$2').replace(/,00?$/, ''));
+  return Number.isInteger(year) && year >= 1_000 && year < 10_000 ? year : undefined;
+}
+
+/** Reads `Rating Area 11`, `Area 11` or `11`. */
+export function readRatingArea(text: string): number | undefined {
+  const area = readWhole(text.replace(/^(?:rating\s*)?area\s*/i, ''));
+  return area !== undefined && area < 10_000 ? area : undefined;
+}
+
+/** Reads a share from 0 to 1: `0.9631` or `96.31%`. */
+export function readShare(text: string): number | undefined {
+  const isPercent = text.endsWith('%');
+  // No share has thousands.
+  const number = readNumber(text.replace(/\s*%$/, '').replace(',', '.'), exact);
+  const share = number !== undefined && isPercent ? Number((number / 100).toFixed(10)) : number;
+  return share !== undefined && share <= 1 ? share : undefined;
+}
 
 /** Reads whether a service is covered. */
 export function readCovered(text: string): boolean | undefined {
@@ -92,9 +127,17 @@ function toDay(year = '', month = '', date = ''): string | undefined {
   return Number.isNaN(parsed.getTime()) || !parsed.toISOString().startsWith(day) ? undefined : day;
 }
 
-/** Reads the FIPS code of a county, of which a spreadsheet removes the zero in front. */
-export const readCounty = (text: string): string | undefined =>
-  /^\d{4,5}$/.test(text) ? text.padStart(5, '0') : undefined;
+/** Reads a code of five digits, whose leading zeros a spreadsheet removes: `3101`, `29027.0`, `29,027`. */
+function readCode(text: string, minDigits: number): string | undefined {
+  const [, digits = ''] = /^(\d{1,5})(?:[.,]00?)?$/.exec(text.replace(/^(\d\d?)[,.](\d{3})$/, '$1$2')) ?? [];
+  return digits.length < minDigits ? undefined : digits.padStart(5, '0');
+}
+
+/** Reads the FIPS code of a county. State-based exchanges put its name in front: `Ocean - 34029`. */
+export const readCounty = (text: string): string | undefined => readCode(text.replace(/^\D+-\s*/, ''), 4);
+
+export const readZipCode = (text: string): string | undefined =>
+  readCode(text.replace(/(?<=^\d{5})-\d{4}$/, ''), 3);
 
 /** Reads the address of a document. */
 export function readAddress(text: string): string | undefined {

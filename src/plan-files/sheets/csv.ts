@@ -1,6 +1,7 @@
 import { CsvError, type Options, parse } from 'csv-parse';
 import { ExplainedError } from '../../lib/explained-error.ts';
 import { readChunks, requireUtf8, toUtf8 } from './decode.ts';
+import type { Cell } from './row.ts';
 
 /** Without `record_delimiter`, the first line end of a file would have to be that of all others. */
 const csvFormat = {
@@ -15,21 +16,21 @@ const csvFormat = {
  *
  * @throws {ExplainedError} while they are read, if the file is not in UTF-8 or has a quote without its end
  */
-export async function* parseCsv(file: Blob, delimiter: string): AsyncGenerator<string[], void, undefined> {
-  let records: string[][] = [];
+export async function* parseCsv(file: Blob, delimiter: string): AsyncGenerator<Cell[][], void, undefined> {
+  let records: Cell[][] = [];
   const parser = parse({ ...csvFormat, delimiter });
-  parser.on('data', (record: string[]) => records.push(record));
+  parser.on('data', (record: string[]) => records.push(record.map(toCell)));
   const ended = new Promise<void>((resolve, reject) => parser.on('end', resolve).on('error', reject));
   const write = (text: string) => new Promise<unknown>((resolve) => parser.write(text, resolve));
   try {
     for await (const text of requireUtf8(toUtf8(readChunks(file)))) {
       await Promise.race([write(text), ended]);
-      yield* records;
+      yield records;
       records = [];
     }
     parser.end();
     await ended;
-    yield* records;
+    yield records;
   } catch (error) {
     if (!(error instanceof CsvError)) throw error;
     throw new ExplainedError(
@@ -37,6 +38,12 @@ export async function* parseCsv(file: Blob, delimiter: string): AsyncGenerator<s
       { cause: error },
     );
   }
+}
+
+function toCell(text: string): Cell {
+  if (/^#(?:N\/A|REF!|VALUE!|DIV\/0!|NAME\?|NUM!|NULL!|SPILL!|CALC!)$/.test(text.trim()))
+    return { kind: 'fault', text };
+  return isProtected(text) ? text.slice(1) : text;
 }
 
 /**

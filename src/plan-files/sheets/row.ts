@@ -1,5 +1,13 @@
+/** The one way to read a cell. It has a value, is blank, is a placeholder, or is named as unreadable. */
+import { saysNothing } from './cells.ts';
 import { american, exact, type Notation } from './notation.ts';
-import type { Cell } from './workbook.ts';
+
+/**
+ * What a cell says. A text is as somebody typed it. A number was stored as one: `text` writes it with a decimal point
+ * and without thousands separators, as its format shows it where that changes the meaning: `20%`, `00123`. A fault is a
+ * cell without a usable value.
+ */
+export type Cell = string | { readonly kind: 'number' | 'fault'; readonly text: string };
 
 /** Where a row is. `row` counts as a spreadsheet does, from 1; 0 is a stored plan, whose cells are not reported. */
 export interface Place {
@@ -31,10 +39,16 @@ export interface TableRow {
   readonly columns: ReadonlyMap<string, number>;
   readonly place: Place;
   /** How its file writes what can be read in two ways. Default: as in the USA. */
-  readonly notation?: Notation;
+  readonly notation?: Notation | undefined;
 }
 
-type Parse<Value> = (text: string, notation: Notation) => Value | undefined;
+/** Makes a value of the trimmed text of a cell; undefined if the text is not in a known form. */
+export type Parse<Value> = (text: string, notation: Notation) => Value | undefined;
+
+export type Reading<Value> =
+  | { readonly kind: 'value'; readonly value: Value }
+  /** A `placeholder` says that there is no value: `Not Applicable`, `N/A`, `-`. An `unreadable` cell has been reported. */
+  | { readonly kind: 'blank' | 'placeholder' | 'unreadable'; readonly value?: undefined };
 
 interface Found {
   readonly row: TableRow;
@@ -78,26 +92,39 @@ export class Row {
     return typeof found?.cell === 'object' ? exact : (found?.row.notation ?? american);
   }
 
-  /** Returns what `parse` makes of a cell. Reports a cell for which it returns undefined; blank ones are only absent. */
-  read<Value>(column: string, parse: Parse<Value>): Value | undefined {
-    const { cell } = this.#find(column) ?? {};
+  /** Whether a cell is blank, or its column is missing. */
+  isBlank(column: string): boolean {
+    return this.text(column) === '';
+  }
+
+  /** Reads a cell, and reports it if it is unreadable. */
+  cell<Value>(column: string, parse: Parse<Value>): Reading<Value> {
+    const cell = this.#find(column)?.cell;
     const text = textOf(cell);
-    if (text === '') return undefined;
+    if (text === '') return { kind: 'blank' };
     const isFault = typeof cell === 'object' && cell.kind === 'fault';
     const value = isFault ? undefined : parse(text, this.notation(column));
-    if (value === undefined) this.unreadable(column);
-    return value;
+    if (value !== undefined) return { kind: 'value', value };
+    if (!isFault && saysNothing(text)) return { kind: 'placeholder' };
+    this.unreadable(column);
+    return { kind: 'unreadable' };
+  }
+
+  /** Returns the value of an optional cell. */
+  read<Value>(column: string, parse: Parse<Value>): Value | undefined {
+    return this.cell(column, parse).value;
   }
 
   /**
-   * Like `read`, but also reports a blank cell.
+   * Like `read`, but also reports a blank cell and a placeholder.
    *
    * @param what needs the column, for the message if there is none
    */
   require<Value>(column: string, parse: Parse<Value>, what = 'plan'): Value | undefined {
-    if (this.text(column) === '')
+    const { value } = this.cell(column, parse);
+    if (value === undefined)
       this.unreadable(column, this.has(column) ? undefined : `is missing: a new ${what} needs this column`);
-    return this.read(column, parse);
+    return value;
   }
 
   /** Reports a cell, unless it was reported before. */

@@ -1,5 +1,5 @@
 import { format, getFormatDateInfo, isPercentFormat } from 'numfmt';
-import type { Cell } from './workbook.ts';
+import type { Cell } from './row.ts';
 
 /** Before March 1900, spreadsheets count a day that did not exist. */
 const firstDay = 61;

@@ -2,15 +2,11 @@ import { type CellObject, type DenseWorkSheet, type Range, read, utils } from '@
 import { toReason } from '../../lib/error-reason.ts';
 import { ExplainedError } from '../../lib/explained-error.ts';
 import { type NamedFile, nameOf } from './decode.ts';
+import type { Cell } from './row.ts';
 import { showNumber } from './shown-number.ts';
 import { unpackXml } from './workbook-xml.ts';
 
-/**
- * What a cell says. A text is as somebody typed it. A number was stored as one: `text` writes it with a decimal point
- * and without thousands separators, as its format shows it where that changes the meaning: `20%`, `00123`. A fault is a
- * cell without a usable value.
- */
-export type Cell = string | { readonly kind: 'number' | 'fault'; readonly text: string };
+export type { Cell };
 
 export interface Sheet {
   readonly name: string;

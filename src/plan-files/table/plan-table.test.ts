@@ -5,7 +5,7 @@ import { canonical } from '../../json/canonical.ts';
 import type { Plan } from '../../plan/types.ts';
 import { checkPlan } from '../../routes/generated/validators.js';
 import { openPlanFiles } from '../open-plan-files.ts';
-import { openCsv, openWorkbook } from '../sheets/table.ts';
+import { openTables, toTable } from '../sheets/table.ts';
 import type { Cell } from '../sheets/workbook.ts';
 import { type StatedPlan, statePlan } from '../stated-plan.ts';
 import { groupRows } from './group-rows.ts';
@@ -13,7 +13,7 @@ import { type PlanAtRevision, PlanTable } from './plan-table.ts';
 
 /** Converts rows, of which the first is the header. */
 async function readRows(rows: readonly (readonly Cell[])[]): Promise<StatedPlan[]> {
-  const groups = groupRows([{ file: 'plans.csv', rows: () => rows }], false, () => {});
+  const groups = groupRows([await toTable('plans.csv', undefined, () => [rows])], false, () => {});
   return await Array.fromAsync(groups, (group) => statePlan(group, 'example.com'));
 }
 
@@ -37,9 +37,7 @@ async function pass(plans: readonly Plan[], name: string): Promise<StatedPlan[]>
   const found = plans.map((plan, at) => ({ plan, revision: 1_796_088_011_987_654 + at }));
   expect(found.flatMap((plan) => table.add(plan) ?? [])).toEqual([]);
   const written = await write(table, name, found);
-  const [file] = name.endsWith('.csv')
-    ? written.map((csv) => openCsv(csv, ','))
-    : await openWorkbook(written[0]);
+  const [file] = (await openTables(written[0])) ?? [];
   const [header = [], ...rows] = await Array.fromAsync(file?.rows() ?? []);
   return await readRows([
     header,

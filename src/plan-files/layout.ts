@@ -1,0 +1,88 @@
+/** What a file layout is, and what reading it gives. */
+import type { Plan } from '../plan/types.ts';
+import type { UnreadableCell } from './sheets/row.ts';
+import type { Table } from './sheets/table.ts';
+import type { StatedPlan } from './stated-plan.ts';
+
+/** A kind of file, or several kinds that are read together, such as the CMS Public Use Files. */
+export interface Layout {
+  /** Completes "plans.csv is …". */
+  readonly name: string;
+  /** Whether it states plans. One import takes them from one layout. */
+  readonly hasPlans: boolean;
+  /** Decides by `table.beginning`, never by the name of the file. */
+  matches(table: Table): boolean;
+  /**
+   * Reads all tables that matched, from their beginning.
+   *
+   * @throws {ExplainedError} before the first plan, if the tables cannot be imported at all
+   */
+  read(tables: readonly Table[], options: ReadOptions): AsyncIterable<Item>;
+}
+
+/** What finds the rates of a stored plan. */
+export type StoredPlan = Pick<Plan, 'objectId' | 'planYear' | 'state' | 'market' | 'attributes'>;
+
+export interface ReadOptions {
+  readonly org: string;
+  /** Postal codes of the states to read. Default: all. */
+  readonly states?: ReadonlySet<string> | undefined;
+  /** Whether each row of a simple table must name its plan. */
+  readonly needsPlan?: boolean | undefined;
+  /** Iterated only if CMS rates come without their plans. Undefined if stored plans may not change. */
+  readonly stored?: AsyncIterable<StoredPlan> | Iterable<StoredPlan> | undefined;
+}
+
+export type Item = { readonly kind: 'plan'; readonly plan: StatedPlan } | Finding | MarketFact;
+
+export type Finding =
+  /** A cell that belongs to no single plan; those of a plan come with its conversion. The import fails. */
+  | { readonly kind: 'cell'; readonly cell: UnreadableCell }
+  /** Something that is missing from the result, such as the rates of a plan. The import fails. */
+  | { readonly kind: 'gap'; readonly text: string }
+  /** Something that people should know. The import succeeds. */
+  | { readonly kind: 'note'; readonly text: string };
+
+export type MarketFact = Listing | ZipCounties | Renewals;
+
+/** All plans that CMS files list for a state and year, including those that could not be read. */
+export interface Listing {
+  readonly kind: 'listing';
+  readonly state: string;
+  readonly planYear: number;
+  readonly plans: readonly ListedPlan[];
+}
+
+export interface ListedPlan {
+  readonly objectId: string;
+  /** Whether it is an individual silver plan on the exchange (variant 01), or may be one because a cell is unreadable. */
+  readonly mayBeBenchmark: boolean;
+}
+
+/** The FIPS codes of the counties of each ZIP code in a state, the one with the most land first. */
+export interface ZipCounties {
+  readonly kind: 'zip-counties';
+  readonly state: string;
+  readonly counties: Readonly<Record<string, readonly string[]>>;
+}
+
+/** What becomes of last year's plans in a state. */
+export interface Renewals {
+  readonly kind: 'renewals';
+  readonly state: string;
+  /** The year of the successors. */
+  readonly planYear: number;
+  readonly renewals: readonly Renewal[];
+}
+
+export interface Renewal {
+  /** Last year's HIOS plan id, without a variant. */
+  readonly from: string;
+  /** Undefined if the plan ends. */
+  readonly to: string | undefined;
+  readonly county: string;
+  /** Undefined for the whole county. */
+  readonly zipCode: string | undefined;
+  /** `ReasonForCrosswalk`: 0 same id; 1 new id; 2 same product; 3, 6, 7 another product; 8 another insurer; 4, 5, 10 ended. */
+  readonly reason: number;
+}
