@@ -1,4 +1,4 @@
-import { existsSync, lstatSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, lstatSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { mkdir, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, delimiter, join } from 'node:path';
 import { type Instance, makeFolder } from '../instance.ts';
@@ -10,6 +10,7 @@ import { findJava } from './java.ts';
 const version = '7.17.29';
 const sources = join(import.meta.dir, 'elasticsearch');
 const pom = join(sources, 'pom.xml');
+const analysisSource = join(sources, 'Analysis.java');
 const timeoutMs = 240_000;
 const downloadFailure = `Elasticsearch ${version} could not be downloaded from Maven Central. Check the network connection.`;
 
@@ -51,9 +52,13 @@ const modules: readonly Module[] = [
   },
 ];
 
-/** Returns the installation folder of Elasticsearch. `makeElasticsearchHome` creates it. */
+/**
+ * Returns the installation folder of Elasticsearch. `makeElasticsearchHome` creates it. Its name has a hash of the
+ * module that is compiled into it, so that a cached installation never runs outdated code.
+ */
 export function elasticsearchHome(instance: Instance): string {
-  return join(instance.cacheFolder, `elasticsearch-${version}-analysis`);
+  const hash = new Bun.CryptoHasher('sha256').update(readFileSync(analysisSource)).digest('hex');
+  return join(instance.cacheFolder, `elasticsearch-${version}-${hash.slice(0, 8)}`);
 }
 
 /**
@@ -108,8 +113,7 @@ async function compileAnalysis(home: string, signal?: AbortSignal): Promise<void
   const failure = 'Java could not compile a module of Elasticsearch. Install a JDK from 17 to 23.';
   const runTool = (tool: string, ...options: readonly string[]) =>
     runCommand([findJava() ?? 'java', '-m', tool, ...options], { failure, signal, timeoutMs });
-  const source = join(sources, 'Analysis.java');
-  await runTool('jdk.compiler/com.sun.tools.javac.Main', '-cp', jars, '-d', classes, source);
+  await runTool('jdk.compiler/com.sun.tools.javac.Main', '-cp', jars, '-d', classes, analysisSource);
   const archive = join(lib, 'analysis.jar');
   await runTool('jdk.jartool/sun.tools.jar.Main', '--create', '--file', archive, '-C', classes, '.');
   await rm(classes, { recursive: true });

@@ -64,3 +64,13 @@ test('a hit stays while its name is typed, and is shown as written', async () =>
     ]);
   }
 });
+
+test.each([
+  ['ray', 'X-<em>ray</em>'],
+  ['x', '<em>X</em>-ray'],
+])('%s highlights only its part of a hyphenated word', async (text, highlight) => {
+  const row = names.findIndex((name) => name.startsWith('X-ray'));
+  const query = new URLSearchParams({ q: `${text} ${row}${suffix}` });
+  const { items } = await (await call('GET', `/v1/plans?${query}`)).json();
+  expect(items[0].highlights).toEqual([expect.stringContaining(` ${highlight} `)]);
+});

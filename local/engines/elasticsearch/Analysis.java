@@ -1,3 +1,5 @@
+import static org.apache.lucene.analysis.miscellaneous.WordDelimiterIterator.DEFAULT_WORD_DELIM_TABLE;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -27,6 +29,9 @@ public final class Analysis extends Plugin implements AnalysisPlugin {
           | WordDelimiterGraphFilter.GENERATE_NUMBER_PARTS
           | WordDelimiterGraphFilter.CATENATE_ALL
           | WordDelimiterGraphFilter.STEM_ENGLISH_POSSESSIVE;
+
+  /** Elasticsearch's default, but not Lucene's: each part of a word is highlighted on its own. */
+  private static final boolean ADJUST_OFFSETS = true;
 
   @Override
   public Map<String, AnalysisProvider<CharFilterFactory>> getCharFilters() {
@@ -72,7 +77,10 @@ public final class Analysis extends Plugin implements AnalysisPlugin {
     filters.put("stemmer", always(EnglishMinimalStemFilter::new));
     filters.put(
         "word_delimiter_graph",
-        always(tokens -> new WordDelimiterGraphFilter(tokens, WORD_PARTS, null)));
+        always(
+            tokens ->
+                new WordDelimiterGraphFilter(
+                    tokens, ADJUST_OFFSETS, DEFAULT_WORD_DELIM_TABLE, WORD_PARTS, null)));
     return filters;
   }
 
