@@ -101,9 +101,14 @@ export async function findMeant(
   return await find([isSimilar('name', text), isSimilar('planName', text)]);
 }
 
-/** Matches if each word is at most two typing errors from one of the field, and begins like it. */
+/**
+ * Matches if each word is at most two typing errors from one of the field, and begins like it. The default rewrite keeps
+ * only the 50 nearest words of the whole index, so words of other organizations would visibly displace the caller's.
+ */
 const isSimilar = (field: string, query: string): Query => ({
-  match: { [field]: { query, operator: 'and', fuzziness: 'AUTO', prefix_length: 1 } },
+  match: {
+    [field]: { query, operator: 'and', fuzziness: 'AUTO', prefix_length: 1, fuzzy_rewrite: 'constant_score' },
+  },
 });
 
 /** Counts values in the documents that match one of the clauses. */
