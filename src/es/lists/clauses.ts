@@ -13,10 +13,24 @@ export const inRangeOrAbsent = (field: string, range: object): Query => {
   return anyOf([{ range: { [field]: range } }, { bool: { must_not: [{ exists: { field } }] } }]);
 };
 
+/** Enough for the accents of a name, but not for a sentence in Chinese. */
+const maxNonAscii = 12;
+
+/**
+ * Whether Elasticsearch can afford to match the text as a pattern, which ignoring case also needs. It compiles patterns on
+ * each shard, without a timeout, and the cost grows with their distinct characters: seconds for 256 Chinese ones.
+ */
+export const isCheapPattern = (text: string): boolean =>
+  new Set(text.match(/\P{ASCII}/gu)).size <= maxNonAscii;
+
+/** Maximum length of a plan type. */
+const maxType = 64;
+
 /** Matches plans whose type begins with the text, in any case. Spaces around the text are typing. */
 export function typeBeginsWith(text: string): Query {
   const value = text.trim();
-  return value === '' ? { match_none: {} } : { prefix: { planType: { value, case_insensitive: true } } };
+  if (value === '' || [...value].length > maxType) return { match_none: {} };
+  return { prefix: { planType: { value, case_insensitive: isCheapPattern(value) } } };
 }
 
 /** Matches documents of an organisation, or all if it is undefined; for a filter. */

@@ -5,6 +5,7 @@ import {
   hasChild,
   hasServiceNamed,
   inRangeOrAbsent,
+  isCheapPattern,
   ofOrg,
   typeBeginsWith,
 } from './clauses.ts';
@@ -106,7 +107,9 @@ const maxFolded = 255;
 
 /** Matches a value whatever the case of its letters from A to Z; that of a long attribute counts. */
 const isLabel = (field: string, value: string): Query => {
-  return { term: { [field]: { value, case_insensitive: value.length <= maxFolded } } };
+  return {
+    term: { [field]: { value, case_insensitive: value.length <= maxFolded && isCheapPattern(value) } },
+  };
 };
 
 /**

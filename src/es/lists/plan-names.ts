@@ -1,8 +1,11 @@
 import type { Query } from '../client.ts';
-import { anyOf, nameHas, withoutAccents } from './clauses.ts';
+import { anyOf, isCheapPattern, nameHas, withoutAccents } from './clauses.ts';
 
 /** Maximum length of an id. */
 const maxId = 128;
+
+/** Each word that may be the insurer's costs a regular expression. Later words must be in the plan's name. */
+const maxIssuerWords = 12;
 
 /**
  * Matches plans by a text from a search box: each of its words begins one in the name of the plan or its insurer, or all
@@ -10,7 +13,11 @@ const maxId = 128;
  */
 export function planHas(text: string, org: string | undefined): Query {
   const words = [...new Set(text.split(/\s+/u))].filter((word) => partsOf(word).length > 0);
-  const named = words.map((word) => anyOf([nameHas(word, 'planName'), issuerHas(word)]));
+  let parts = 0;
+  const named = words.map((word) => {
+    parts += partsOf(word).length;
+    return anyOf([nameHas(word, 'planName'), ...(parts <= maxIssuerWords ? [issuerHas(word)] : [])]);
+  });
   const id = text.trim();
   return anyOf([
     named.length === 0 ? { match_none: {} } : { bool: { filter: named } },
@@ -20,14 +27,14 @@ export function planHas(text: string, org: string | undefined): Query {
 
 const partsOf = (word: string): readonly string[] => word.match(/[\p{L}\p{N}]+/gu) ?? [];
 
-/** Longer words match by their beginning: Elasticsearch limits the length of a regular expression. */
-const maxLetters = 40;
+/** Longer words match by their beginning, to keep the regular expression cheap. */
+const maxLetters = { ascii: 40, other: 6 };
 
 /** The insurer is indexed as a whole, because lists also filter and count it. */
 function issuerHas(word: string): Query {
   const parts = partsOf(withoutAccents(word).toLowerCase()).map((part) => {
     const letters = [...part]
-      .slice(0, maxLetters)
+      .slice(0, /\P{ASCII}/u.test(part) ? maxLetters.other : maxLetters.ascii)
       .map((letter) => `[${letter}${accented.get(letter)?.join('') ?? ''}]`);
     return matches('issuer', `(.*[^a-zA-Z0-9À-ÿ])?${letters.join('')}.*`);
   });
@@ -42,6 +49,11 @@ const accented = Map.groupBy(
 
 /** The id of an imported plan is that of its source between organisation and year, and that of CMS ends with a variant. */
 function hasId(id: string, org: string | undefined): Query {
+  if (!isCheapPattern(id)) {
+    const ids = org === undefined ? [id] : [id, `${org}:${id}`];
+    const longer = ids.flatMap((each) => [`${each}:`, `${each}-`]).map((planId) => ({ prefix: { planId } }));
+    return anyOf([{ terms: { planId: ids } }, ...longer]);
+  }
   const owner = org === undefined ? '.*' : literal(org);
   return matches('planId', `(${owner}:)?${literal(id)}((:|-).*)?`);
 }
