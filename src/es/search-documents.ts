@@ -4,11 +4,19 @@ import { requireSameTypes } from './live-fields.ts';
 import { withoutFirstRound } from './pages.ts';
 import { mapSearchErrors } from './search-errors.ts';
 
+/** What Elasticsearch returns of each hit. */
+export interface Fetch {
+  readonly _source: false | string[];
+  readonly docvalue_fields: string[];
+}
+
 /** A complete search in the live generation. */
 export interface DocumentSearch {
   readonly query: Query;
   readonly size: number;
   readonly sort: readonly SortClause[];
+  /** Without it, hits have only their ids. */
+  readonly fetch?: Fetch;
   readonly aggs?: Readonly<Record<string, Aggregation>>;
   readonly highlight?: Highlight;
   /** Whether to count hits, or the number up to which to count. */
@@ -31,7 +39,8 @@ export interface PagePosition {
 export interface RawHit {
   readonly _id: string;
   readonly _score: number | null;
-  readonly _source: Readonly<Record<string, unknown>>;
+  readonly _source?: Readonly<Record<string, unknown>>;
+  readonly fields: Readonly<Record<string, readonly unknown[]>>;
   readonly sort?: readonly unknown[];
   readonly highlight?: Readonly<Record<string, readonly string[]>>;
   readonly inner_hits?: Readonly<Record<string, { readonly hits: RawHits }>>;
@@ -100,6 +109,7 @@ export async function searchDocuments(
         query,
         size,
         sort: [...sort],
+        ...(request.fetch ?? { _source: false }),
         ...(aggs !== undefined && { aggs: { ...aggs } }),
         ...(highlight !== undefined && { highlight }),
         track_total_hits: trackTotalHits,

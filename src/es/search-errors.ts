@@ -42,6 +42,11 @@ function asFailure(error: unknown): unknown {
   if (!(error instanceof errors.ElasticsearchClientError)) return error;
   if (!(error instanceof errors.ResponseError)) return unavailable(error.name, error);
   const { statusCode = 500 } = error;
+  if (hasTooManyClauses(error.body)) {
+    const detail =
+      'The text has too many combinations of hyphenated words. Write them with spaces, or use fewer words.';
+    return new Failure('malformed-parameter', detail, { cause: error });
+  }
   const type = readType(error.body);
   // An answer without a type comes from a proxy, not from Elasticsearch.
   const isTemporary =
@@ -63,6 +68,13 @@ function unavailable(type: string, cause: unknown): Failure {
 }
 
 const toTypeReason = (type: string) => `elasticsearch: ${type}`;
+
+/**
+ * A phrase with `slop` becomes one clause for each spelling of its hyphenated words. The error is a nested cause, and is
+ * `too_many_nested_clauses` from version 8 on.
+ */
+const hasTooManyClauses = (body: unknown) =>
+  /"type":"too_many_(nested_)?clauses"/.test(JSON.stringify(body ?? ''));
 
 /** A search that failed on all shards; the root cause says whether the query or the cluster is at fault. */
 const searchFailed = 'search_phase_execution_exception';

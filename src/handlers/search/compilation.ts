@@ -26,6 +26,8 @@ export const searchBounds = {
   aggregations: 50,
   /** Hits and their inner hits. */
   documents: 1_000,
+  /** Size of these, if every text in them is as long as the contract allows. */
+  megabytes: 32,
   /** Maximum number of documents that a shard collects. */
   terminateAfter: 3_000_000,
 } as const;
@@ -36,6 +38,8 @@ export interface InnerHits {
   readonly size: number;
   readonly sorts: number;
   readonly source: Schemas['SearchSource'] | undefined;
+  /** Maximum size of one. */
+  readonly maxBytes: number;
 }
 
 /** The limits that all parts of a search share, in words. */

@@ -1,4 +1,4 @@
-import { properties, relations } from '../../es/generated/mapping.ts';
+import { joinField, properties, relations } from '../../es/generated/mapping.ts';
 import { tree } from '../../es/generated/tree.ts';
 import type { TreeNode } from '../../plan/tree.ts';
 
@@ -32,6 +32,16 @@ export const allRelations: readonly string[] = [...new Set(relationNames.values(
 
 /** The fields that a search can return, in the order of the mapping. */
 export const sourceFields: readonly string[] = Object.keys(properties).filter((name) => name !== 'relation');
+
+/** Relation → the field with the id of its parent. Elasticsearch adds one for each relation that has children. */
+export const parentFields: ReadonlyMap<string, string> = new Map(
+  Object.entries(relations).flatMap(([parent, children]) =>
+    children.map((child): [string, string] => [child, `${joinField}#${parent}`]),
+  ),
+);
+
+/** The fields that identify a hit, whatever `_source` selects. */
+export const identityFields = ['planId', 'revision', '_org', joinField, ...new Set(parentFields.values())];
 
 const otherFields = new Set(
   listFields(tree).flatMap(([relation, name]) => (relation === 'benefit' ? [] : [name])),

@@ -76,9 +76,14 @@ export function compileRange(to: Compilation, clause: Schemas['RangeClause'], at
   };
 }
 
-export function compilePrefix(clause: Schemas['PrefixClause']): Query {
+/** Lucene fails on longer prefixes. */
+const maxPrefixBytes = 1_000;
+
+export function compilePrefix(to: Compilation, clause: Schemas['PrefixClause'], at: string): Query {
   const [field, given] = onlyEntry(clause);
   const { value, options } = readValue(given, 'value');
+  if (Buffer.byteLength(String(value)) > maxPrefixBytes)
+    to.fault(member(at, field), `must have at most ${maxPrefixBytes} bytes in UTF-8`);
   return { prefix: { [field]: { value: String(value), ...readBoost(options) } } };
 }
 

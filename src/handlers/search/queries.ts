@@ -1,6 +1,7 @@
 import type { Query, QueryInnerHits } from '../../es/client.ts';
 import { type Compilation, member, type Schemas, searchBounds } from './compilation.ts';
 import { isOnlyOfBenefits } from './fields.ts';
+import { measureHit } from './hit-size.ts';
 import {
   compileIds,
   compileMatch,
@@ -13,7 +14,7 @@ import {
   compileTerms,
   readBoost,
 } from './leaves.ts';
-import { compileHighlight, compileSort } from './result-options.ts';
+import { compileFetch, compileHighlight, compileSort } from './result-options.ts';
 
 /** The position of a clause in the query. */
 export interface Place {
@@ -43,7 +44,7 @@ export function compileQuery(to: Compilation, clause: Schemas['SearchQuery'], pl
   if (term !== undefined) return compileTerm(to, term, at);
   if (terms !== undefined) return compileTerms(to, terms, at);
   if (range !== undefined) return compileRange(to, range, at);
-  if (prefix !== undefined) return compilePrefix(prefix);
+  if (prefix !== undefined) return compilePrefix(to, prefix, at);
   if (exists !== undefined) return { exists: { field: exists.field, ...readBoost(exists) } };
   if (ids !== undefined) return compileIds(to, ids, at);
   if (bool !== undefined) return compileBool(to, bool, { ...place, at });
@@ -103,7 +104,8 @@ function compileHasParent(to: Compilation, clause: Schemas['HasParentClause'], p
   return {
     has_parent: {
       parent_type,
-      query: joined(to, clause, place),
+      // Inner hits find the parent by its id, which the documents nested in it share.
+      query: { bool: { must: [joined(to, clause, place)], filter: [{ term: { relation: parent_type } }] } },
       score,
       ignore_unmapped: true,
       ...(inner_hits !== undefined && { inner_hits: compileInnerHits(to, inner_hits, parent_type, place) }),
@@ -145,11 +147,12 @@ function compileInnerHits(
   const place = member(at, 'inner_hits');
   if (noInnerHits !== undefined) to.fault(place, noInnerHits);
   const { name = relation, size = 3, sort, highlight, _source: source } = given;
-  to.addInnerHits(place, { name, size, sorts: sort?.length ?? 0, source });
+  to.addInnerHits(place, { name, size, sorts: sort?.length ?? 0, source, maxBytes: measureHit(given) });
   return {
     name,
     size,
     sort: compileSort(sort),
+    ...compileFetch(source),
     ignore_unmapped: true,
     ...(highlight !== undefined && { highlight: compileHighlight(highlight) }),
   };

@@ -1,8 +1,9 @@
 import type { DocumentSearch } from '../../es/search-documents.ts';
 import { compileAggregations } from './aggregations.ts';
 import { type Compilation, type Schemas, searchBounds } from './compilation.ts';
+import { measureHit } from './hit-size.ts';
 import { compileQuery, needsBenefits, needsChildren } from './queries.ts';
-import { compileHighlight, compileSort } from './result-options.ts';
+import { compileFetch, compileHighlight, compileSort } from './result-options.ts';
 
 /** Default number of hits. */
 const defaultSize = 10;
@@ -27,7 +28,7 @@ export function compileSearch(
   const { query = { match_all: {} }, sort, aggs, highlight, paged, cursor } = request;
   const size = readSize(request);
   const compiled = compileQuery(to, query, { at: '/query', depth: 1, noInnerHits: undefined });
-  checkDocuments(to, size);
+  checkHits(to, size, measureHit(request));
   const aggregations = aggs === undefined ? undefined : compileAggregations(to, aggs);
   const isPaged = paged === true || cursor !== undefined;
   return {
@@ -35,6 +36,7 @@ export function compileSearch(
     // One more shows whether another page follows.
     size: isPaged && size > 0 ? size + 1 : size,
     sort: compileSort(sort),
+    fetch: compileFetch(request._source),
     ...(aggregations !== undefined && isFirst && { aggs: aggregations }),
     ...(highlight !== undefined && { highlight: compileHighlight(highlight) }),
     trackTotalHits: request.track_total_hits ?? defaultCounted,
@@ -43,11 +45,20 @@ export function compileSearch(
   };
 }
 
-function checkDocuments(to: Compilation, size: number): void {
-  const inner = [...to.inner.values()].reduce((product, { size: each }) => product * (each + 1), 1);
-  if (inner === 1 || size * inner <= searchBounds.documents) return;
-  to.fault(
-    '/size',
-    `is too large with inner_hits: hits and inner hits together are limited to ${searchBounds.documents}`,
-  );
+function checkHits(to: Compilation, size: number, hitBytes: number): void {
+  const { documents, megabytes } = searchBounds;
+  const inner = [...to.inner.values()];
+  const count = inner.reduce((product, each) => product * (each.size + 1), size);
+  const innerBytes = Math.max(0, ...inner.map(({ maxBytes }) => maxBytes));
+  if (count > documents) {
+    to.fault(
+      '/size',
+      `is too large with inner_hits: hits and inner hits together are limited to ${documents}`,
+    );
+  } else if (size * hitBytes + (count - size) * innerBytes > megabytes * 1e6) {
+    to.fault(
+      '/size',
+      `is too large: the hits could exceed ${megabytes} MB. Request fewer, or use shorter highlight tags or fewer sort fields`,
+    );
+  }
 }

@@ -1,6 +1,7 @@
 import type { Highlight, SortClause } from '../../es/client.ts';
+import type { Fetch } from '../../es/search-documents.ts';
 import type { Schemas } from './compilation.ts';
-import { readType, sourceFields } from './fields.ts';
+import { identityFields, readType, sourceFields } from './fields.ts';
 
 /** The last sort field. Its values are unique, so pages and results do not depend on the shard. */
 const tieBreaker = 'objectId';
@@ -12,6 +13,8 @@ const tieBreaker = 'objectId';
 const missingValues: Readonly<Record<string, number>> = {
   double: Number.MAX_VALUE,
   integer: 2 ** 31 - 1,
+  // Booleans are sorted as 0 and 1.
+  boolean: 2 ** 31 - 1,
   long: Number.MAX_SAFE_INTEGER,
   // Beyond the year 9999, in milliseconds.
   date: 8_640_000_000_000_000,
@@ -81,20 +84,21 @@ export function compileHighlight({
   };
 }
 
-/** Returns the requested fields of a document; undefined if none are requested. */
-export function selectSource(
-  document: Readonly<Record<string, unknown>>,
-  wanted: Schemas['SearchSource'] | undefined,
-): Record<string, unknown> | undefined {
-  if (wanted === false) return undefined;
-  const { includes, excludes } = toSelection(wanted);
-  const selected = sourceFields.filter(
-    (field) =>
-      document[field] !== undefined &&
-      (includes === undefined || includes.includes(field)) &&
-      excludes?.includes(field) !== true,
-  );
-  return Object.fromEntries(selected.map((field) => [field, document[field]]));
+/** Lists the fields of a document that a search requests. */
+export function listSourceFields(wanted: Schemas['SearchSource'] | undefined): string[] {
+  if (wanted === false) return [];
+  const { includes = sourceFields, excludes = [] } = toSelection(wanted);
+  return sourceFields.filter((field) => includes.includes(field) && !excludes.includes(field));
+}
+
+/**
+ * Tells Elasticsearch to return only what a hit contains. The document of a plan also has its premiums and attributes,
+ * up to a megabyte. Without requested fields, Elasticsearch does not even parse it.
+ */
+export function compileFetch(wanted: Schemas['SearchSource'] | undefined): Fetch {
+  const fields = listSourceFields(wanted);
+  // An empty list would mean all fields.
+  return { _source: fields.length === 0 ? false : fields, docvalue_fields: identityFields };
 }
 
 interface Selection {

@@ -3,8 +3,8 @@ import type { RawHit, RawHits } from '../../es/search-documents.ts';
 import { entityTag } from '../revision-names.ts';
 import { visiblePart } from './aggregations.ts';
 import type { InnerHits, Schemas } from './compilation.ts';
-import { readType } from './fields.ts';
-import { selectSource, toSortValues } from './result-options.ts';
+import { parentFields, readType, sourceFields } from './fields.ts';
+import { toSortValues } from './result-options.ts';
 
 /** Options for the conversion of hits. */
 export interface HitOptions {
@@ -19,21 +19,22 @@ export interface HitOptions {
 
 /** Converts a hit to its form in the contract. */
 export function toHit(hit: RawHit, { sorts, source, inner, hasOrgs }: HitOptions): Schemas['SearchHit'] {
-  const { [joinField]: join, planId, revision, _org } = hit._source as unknown as DocumentFields;
-  const { name, parent } = typeof join === 'string' ? { name: join, parent: undefined } : join;
+  const readText = (field: string) => String(hit.fields[field]?.[0]);
+  const relation = readText(joinField);
+  const parentField = parentFields.get(relation);
+  const revision = Number(readText('revision'));
   const sort = toSortValues(hit.sort, sorts);
-  const selected = selectSource(hit._source, source);
   return {
     objectId: hit._id,
-    relation: name as Schemas['Relation'],
-    planId,
-    ...(hasOrgs && { _org }),
-    ...(parent !== undefined && { parentId: parent }),
+    relation: relation as Schemas['Relation'],
+    planId: readText('planId'),
+    ...(hasOrgs && { _org: readText('_org') }),
+    ...(parentField !== undefined && { parentId: readText(parentField) }),
     revision,
     etag: entityTag(revision),
     score: hit._score,
     ...(sort !== undefined && { sort }),
-    ...(selected !== undefined && { source: selected }),
+    ...(source !== false && { source: inMappingOrder(hit._source) }),
     ...(hit.highlight !== undefined && { highlight: copyLists(hit.highlight) }),
     ...(hit.inner_hits !== undefined && { innerHits: toInnerHits(hit.inner_hits, inner, hasOrgs) }),
   };
@@ -44,12 +45,10 @@ export function toTotal({ total }: RawHits): Schemas['SearchTotal'] | undefined 
   return total === undefined ? undefined : { value: total.value, relation: total.relation };
 }
 
-/** The fields of every document, as `planDocuments` makes them. */
-interface DocumentFields {
-  readonly relation: string | { readonly name: string; readonly parent: string };
-  readonly planId: string;
-  readonly revision: number;
-  readonly _org: string;
+/** Elasticsearch returns selected fields in no particular order. */
+function inMappingOrder(source: RawHit['_source'] = {}): Record<string, unknown> {
+  const fields = sourceFields.filter((field) => source[field] !== undefined);
+  return Object.fromEntries(fields.map((field) => [field, source[field]]));
 }
 
 function toInnerHits(

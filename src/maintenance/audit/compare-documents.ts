@@ -58,7 +58,7 @@ export function recheckOrphans(
 ): AsyncGenerator<RecheckResult<Flagged>> {
   return confirm(store, flagged, 'orphan', async (batch) => {
     const still = new Set<string>();
-    for await (const { documents } of reader.scan(orphans(batch.map(({ id }) => id)), [])) {
+    for await (const { documents } of reader.scan(orphans(batch.map(({ id }) => id)), [planField])) {
       for (const document of documents) still.add(placeKey(document));
     }
     return batch.filter((flagged) => still.has(placeKey(flagged)));
