@@ -31,6 +31,8 @@ servers:
 tags:
   - name: plans
     description: Create, read, change and delete plans.
+  - name: quotes
+    description: Find out which plans a household can buy, and what each will cost.
   - name: search
     description: Find plans and the objects in them.
   - name: feed
@@ -389,6 +391,60 @@ paths:
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '503': { $ref: '#/components/responses/Unavailable' }
+  /v1/quotes:
+    post:
+      operationId: createQuote
+      tags: [quotes]
+      summary: Quote plans for a household
+      description: >-
+        Returns the plans that these people can buy where they live, each once and in the variant that they get, with the
+        monthly premium after the premium tax credit and the cost of their care. Nothing is stored. This is a `POST` so that
+        incomes and health needs stay out of URLs; they are never logged or cached either. If a ZIP code is in several
+        counties, the response is 422 and lists them in `counties`.
+      security:
+        - oauth: ['plans:read']
+      parameters:
+        - $ref: '#/components/parameters/ChangeToken'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/QuoteRequest' }
+            examples:
+              family:
+                summary: A parent with two children in Houston
+                value: { zipCode: '77004', income: 38000, people: [{ age: 34 }, { age: 8 }, { age: 5 }] }
+              care:
+                summary: Silver and gold plans by yearly cost, with monthly therapy
+                value:
+                  county: '48201'
+                  income: 29000
+                  people: [{ age: 34, careYear: low, care: [{ service: mental-health-outpatient, count: 12, price: 150 }] }]
+                  filter: { metalLevel: [Silver, Gold] }
+                  services: [primary-care, mental-health-outpatient]
+                  sort: yearlyCost
+      responses:
+        '200':
+          description: The quote.
+          headers:
+            Cache-Control:
+              description: A quote is personal, so no cache may keep it.
+              required: true
+              schema: { type: string, const: no-store }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Quote' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '408': { $ref: '#/components/responses/BodyTimeout' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
   /v1/search:
     post:
       operationId: searchPlans
@@ -2490,6 +2546,273 @@ components:
               reason: { type: integer, minimum: 0, maximum: 99, description: '`ReasonForCrosswalk` of the Plan ID Crosswalk.' }
               counties: { type: array, minItems: 1, maxItems: 400, items: { $ref: '#/components/schemas/County' }, description: Absent for every county of the state. }
               zipCodes: { type: array, minItems: 1, maxItems: 1000, items: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits }, description: Absent for whole counties. }
+    QuoteRequest:
+      type: object
+      description: A household and where it lives. Send `county`, `zipCode` or both.
+      additionalProperties: false
+      required: [people]
+      properties:
+        planYear: { type: integer, minimum: 1900, maximum: 2999, description: 'Defaults to the year of `effectiveDate`, or else to the newest year with plans in the county.' }
+        effectiveDate: { $ref: '#/components/schemas/Day', description: 'The first day of coverage. Without it, each plan''s first rates of the year apply.' }
+        county: { $ref: '#/components/schemas/County' }
+        zipCode: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits }
+        org: { $ref: '#/components/schemas/Org', description: Whose plans to quote. Defaults to your own organization. }
+        income: { type: number, format: double, minimum: 0, maximum: 100000000, description: 'The household''s expected modified adjusted gross income for the year, in dollars. Without it, no credit is calculated.' }
+        householdSize: { type: integer, minimum: 1, maximum: 50, description: 'Everyone on the tax return, including people who are not listed. Defaults to the number of `people`.' }
+        people: { type: array, minItems: 1, maxItems: 20, items: { $ref: '#/components/schemas/QuotePerson' } }
+        benchmark: { $ref: '#/components/schemas/MonthlyPrice', description: 'The monthly benchmark premium, if you know it. Requires `income`.' }
+        credit: { $ref: '#/components/schemas/MonthlyPrice', description: 'The monthly tax credit, if you know it. Add `income` to get cost-sharing reductions, too.' }
+        hasCatastrophicExemption: { type: boolean, description: Includes catastrophic plans even if someone is 30 or older. }
+        coverage: { type: string, enum: [medical, dental], description: Defaults to `medical`. }
+        market: { type: string, enum: [individual, small-group], description: Defaults to `individual`. }
+        exchange: { type: string, enum: ['on', 'off', any], description: 'Defaults to `on`. With `any`, a plan that is sold both ways appears in its on-exchange variant.' }
+        filter:
+          type: object
+          description: Narrows the list, but never changes the credit. A list matches any of its values.
+          additionalProperties: false
+          properties:
+            metalLevel: { type: array, maxItems: 10, items: { $ref: '#/components/schemas/Words' }, description: Bronze includes Expanded Bronze. }
+            planType: { type: array, maxItems: 10, items: { $ref: '#/components/schemas/Words' } }
+            issuer: { type: array, maxItems: 50, items: { $ref: '#/components/schemas/Words' } }
+            objectId: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/ObjectId' }, description: The id of any variant selects the plan. }
+            deductibleMax: { $ref: '#/components/schemas/Dollars' }
+            netPremiumMax: { $ref: '#/components/schemas/Dollars' }
+            isHsaEligible: { type: boolean }
+            isStandardized: { type: boolean }
+            hasChildDental: { type: boolean }
+            hasAdultDental: { type: boolean }
+        services: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/ServiceCode' }, description: Services whose cost sharing each item should show. }
+        sort:
+          type: string
+          enum: [netPremium, premium, yearlyCost, worstCase, deductible, outOfPocketLimit]
+          description: Lowest first, with unknown amounts last. Defaults to `netPremium`.
+        offset: { type: integer, minimum: 0, maximum: 100000, description: How many items to skip. }
+        limit: { type: integer, minimum: 0, maximum: 200, description: The most items to return. Defaults to 20. }
+        include: { type: array, maxItems: 2, items: { type: string, enum: [facets, careYears] }, description: '`careYears` also adds `defaultPrices`.' }
+    QuotePerson:
+      type: object
+      additionalProperties: false
+      required: [age]
+      properties:
+        age: { type: integer, minimum: 0, maximum: 120, description: On the first day of coverage. }
+        usesTobacco: { type: boolean }
+        isTribalMember: { type: boolean, description: A member of a federally recognized tribe or an Alaska Native corporation shareholder. }
+        relationship:
+          type: string
+          enum: [self, spouse, dependent]
+          description: Matters for plans priced by family tier. By default, the two oldest people 21 or older are a couple, and others under 26 are dependents.
+        program: { $ref: '#/components/schemas/Program', description: Overrides the guess from age and income. Use `none` to quote this person in any case. }
+        careYear: { $ref: '#/components/schemas/CareYearName' }
+        care: { type: array, maxItems: 100, items: { $ref: '#/components/schemas/Care' }, description: 'Expected care, in addition to `careYear`. At most 100 entries for all people together.' }
+    Program:
+      type: string
+      enum: [none, medicaid, medicaid-or-chip, medicare, state-program]
+      description: The public program that probably covers a person instead of a Marketplace plan.
+    CareYearName:
+      type: string
+      enum: [low, medium, high, diabetes, birth]
+      description: 'A named year of care. `"include": ["careYears"]` shows what each contains.'
+    Care:
+      type: object
+      additionalProperties: false
+      required: [service]
+      properties:
+        service: { $ref: '#/components/schemas/ServiceCode' }
+        count: { type: integer, minimum: 0, maximum: 1000, description: 'Visits, stays or prescriptions in the year. Defaults to 1.' }
+        days: { type: integer, minimum: 1, maximum: 366, description: 'The length of each stay, for copays per day. Defaults to 1.' }
+        price: { type: number, format: double, minimum: 0, maximum: 10000000, description: 'The allowed amount for one visit, whole stay or prescription. Required unless the service has a default price.' }
+    ServiceCode:
+      type: string
+      maxLength: 64
+      pattern: '^[a-z0-9][a-z0-9-]*$'
+      x-pattern-words: must be small letters, digits and hyphens
+      description: The `code` of a benefit.
+      example: primary-care
+    Dollars: { type: number, format: double, minimum: 0 }
+    Note:
+      type: object
+      additionalProperties: false
+      required: [code, text]
+      properties:
+        code: { type: string, description: Identifies the kind of note. Later versions may add kinds. }
+        text: { type: string, description: A sentence for the shopper. }
+    Quote:
+      type: object
+      additionalProperties: false
+      required: [planYear, county, countyName, state, needsZipCode, people, items, total, leftOut, leftOutTotal, assumptions, disclaimer]
+      properties:
+        planYear: { type: integer }
+        county: { $ref: '#/components/schemas/County' }
+        countyName: { type: string, example: 'Harris County, TX' }
+        state: { type: string, example: TX }
+        needsZipCode: { type: boolean, description: 'True if no ZIP code was sent, and plans or rates differ within the county.' }
+        subsidy: { $ref: '#/components/schemas/Subsidy' }
+        people:
+          type: array
+          description: In the order of the request.
+          items:
+            type: object
+            additionalProperties: false
+            required: [program, isQuoted]
+            properties:
+              program: { $ref: '#/components/schemas/Program' }
+              isQuoted: { type: boolean, description: Whether premiums and care include this person. }
+        familyTier: { type: string, example: coupleAndOneChild, description: 'The tier assumed for plans priced by family tier, if the county has any.' }
+        items: { type: array, items: { $ref: '#/components/schemas/QuoteItem' } }
+        total: { type: integer, description: The number of plans that match the filter. }
+        leftOut:
+          type: array
+          maxItems: 100
+          description: Plans that these people may be able to buy, but that cannot be priced. The filter does not apply.
+          items:
+            type: object
+            additionalProperties: false
+            required: [objectId, reason]
+            properties:
+              objectId: { type: string }
+              planName: { type: string }
+              issuer: { type: string }
+              reason: { type: string, enum: [needs-zip-code, unknown-rate, no-family-tier, missing-variant] }
+        leftOutTotal: { type: integer }
+        facets:
+          type: object
+          description: Plans by value. Each count ignores the filter on its own property.
+          additionalProperties: false
+          required: [metalLevel, planType, issuer, features]
+          properties:
+            metalLevel: { $ref: '#/components/schemas/FacetValues' }
+            planType: { $ref: '#/components/schemas/FacetValues' }
+            issuer: { $ref: '#/components/schemas/FacetValues' }
+            features: { $ref: '#/components/schemas/FacetValues', description: 'The yes-or-no filters, such as `isHsaEligible`.' }
+        careYears:
+          type: array
+          description: The named years of care. Edit a list and send it as a person's `care`.
+          items:
+            type: object
+            additionalProperties: false
+            required: [name, label, care]
+            properties:
+              name: { type: string }
+              label: { type: string }
+              care: { type: array, items: { $ref: '#/components/schemas/Care' } }
+        defaultPrices:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [service, name, price]
+            properties:
+              service: { type: string }
+              name: { type: string }
+              price: { $ref: '#/components/schemas/Dollars' }
+        assumptions: { type: array, items: { $ref: '#/components/schemas/Note' } }
+        disclaimer: { type: string }
+    Subsidy:
+      type: object
+      description: The premium tax credit. Only for individual medical plans, and only if the request has `income` or `credit`.
+      additionalProperties: false
+      required: [status, detail, silverVariant, silverVariantLabel, steps]
+      properties:
+        status:
+          type: string
+          enum: [estimated, income-too-low, income-too-high, other-program, unknown-year, unknown-state, no-benchmark]
+          description: Unless it is `estimated`, plans are shown at full price.
+        reason:
+          type: string
+          enum: [undeclared-market, missing-plan, no-silver-plan, no-dental-plan, needs-zip-code, unknown-rate, unknown-ehb-share, unknown-child-dental]
+          description: Why the status is `no-benchmark`.
+        detail: { type: string, description: 'The result, in words for the shopper.' }
+        credit: { $ref: '#/components/schemas/Dollars', description: The monthly credit. Absent if it is unknown. }
+        benchmark: { $ref: '#/components/schemas/Dollars', description: The monthly premium for essential health benefits in the second-lowest-cost silver plan. }
+        benchmarkPlan: { type: string, description: The `objectId` of that plan. }
+        silverPlanCount: { type: integer, description: How many silver plans the benchmark was chosen from. }
+        issuerCount: { type: integer, description: How many insurers offer them. }
+        povertyLine: { $ref: '#/components/schemas/Dollars' }
+        povertyPercent: { type: integer, description: 'Income as a percentage of the poverty line, without decimals.' }
+        applicablePercentage: { type: number, format: double, example: 6.6, description: The percentage of its income that the household is expected to pay. }
+        yearlyContribution: { $ref: '#/components/schemas/Dollars' }
+        monthlyContribution: { $ref: '#/components/schemas/Dollars' }
+        silverVariant: { type: string, example: '06', description: The variant of silver plans that the household gets. }
+        silverVariantLabel: { type: string, example: Silver 94 }
+        steps:
+          type: array
+          description: The calculation, with the source of each step.
+          items:
+            type: object
+            additionalProperties: false
+            required: [text, source]
+            properties:
+              text: { type: string }
+              source: { type: string }
+    QuoteItem:
+      type: object
+      description: A plan for this household. Whatever is unknown is absent, never 0.
+      additionalProperties: false
+      required: [objectId, planType, premium, credit, netPremium, isStandardized, hasAdultDental]
+      properties:
+        objectId: { type: string, description: The variant that this household gets. }
+        planName: { type: string }
+        issuer: { type: string }
+        metalLevel: { type: string }
+        planType: { type: string }
+        variant: { type: string, example: '06' }
+        variantLabel: { type: string, example: Silver 94 }
+        premium: { $ref: '#/components/schemas/Dollars', description: The monthly premium before the credit. }
+        credit: { $ref: '#/components/schemas/Dollars', description: The part of the monthly credit that this plan gets. }
+        netPremium: { $ref: '#/components/schemas/Dollars', description: The monthly premium after the credit. }
+        careCost: { $ref: '#/components/schemas/Dollars', description: What the household pays for the care in the request. }
+        careCostParts:
+          type: object
+          additionalProperties: false
+          required: [deductible, copay, coinsurance, notCovered]
+          properties:
+            deductible: { $ref: '#/components/schemas/Dollars' }
+            copay: { $ref: '#/components/schemas/Dollars' }
+            coinsurance: { $ref: '#/components/schemas/Dollars' }
+            notCovered: { $ref: '#/components/schemas/Dollars' }
+        yearlyCost: { $ref: '#/components/schemas/Dollars', description: 12 net premiums plus the cost of care. }
+        worstCase: { $ref: '#/components/schemas/Dollars', description: 12 net premiums plus the out-of-pocket maximum. Care that does not count toward that maximum is extra. }
+        deductible: { $ref: '#/components/schemas/Dollars', description: 'The individual deductible for one person, or the family deductible for more.' }
+        deductiblePerPerson: { $ref: '#/components/schemas/Dollars', description: The deductible of each member of a family. }
+        drugDeductible: { $ref: '#/components/schemas/Dollars', description: 'The separate deductible for drugs, if there is one.' }
+        drugDeductiblePerPerson: { $ref: '#/components/schemas/Dollars' }
+        outOfPocketLimit: { $ref: '#/components/schemas/Dollars', description: 'The out-of-pocket maximum for one person, or the family maximum for more.' }
+        outOfPocketLimitPerPerson: { $ref: '#/components/schemas/Dollars' }
+        isHsaEligible: { type: boolean }
+        isStandardized: { type: boolean, description: Whether the plan follows a standardized design of CMS. }
+        needsReferral: { type: boolean, description: Whether seeing a specialist requires a referral. }
+        hasChildDental: { type: boolean, description: 'Whether checkups, basic and major dental care for children are all covered.' }
+        hasAdultDental: { type: boolean, description: The same for adults. }
+        documents: { $ref: '#/components/schemas/Documents' }
+        services:
+          type: array
+          description: In-network cost sharing for the requested `services`, with the properties of a `Benefit`. Without `covered`, the plan does not list the service.
+          items:
+            type: object
+            additionalProperties: false
+            required: [service]
+            properties:
+              service: { type: string }
+              covered: { type: boolean }
+              copay: { $ref: '#/components/schemas/Dollars' }
+              coinsurance: { type: number, format: double }
+              per: { $ref: '#/components/schemas/Per' }
+              deductibleApplies: { $ref: '#/components/schemas/DeductibleApplies' }
+              text: { type: string, description: 'The source''s wording, if it states no amount.' }
+              limit:
+                type: object
+                additionalProperties: false
+                required: [quantity, unit, period]
+                properties:
+                  quantity: { type: number, format: double }
+                  unit: { type: string }
+                  period: { type: string }
+              freeVisits: { type: integer }
+              copayVisits: { type: integer }
+              maxCopayDays: { type: integer }
+              maxCoinsurance: { $ref: '#/components/schemas/Dollars' }
+              isExcludedFromOutOfPocketLimit: { type: boolean }
+        notes: { type: array, items: { $ref: '#/components/schemas/Note' }, description: What the shopper should know about these figures. }
     PlanPage:
       type: object
       additionalProperties: false
@@ -4040,6 +4363,16 @@ components:
         detail: { type: string, description: 'What went wrong, and what to do about it.' }
         instance: { type: string, format: uri-reference, description: 'The id of the request, as `urn:planbase:trace:ID`. Include it when you report a problem: the log has the ID as `trace`.' }
         owner: { $ref: '#/components/schemas/ObjectId' }
+        counties:
+          type: array
+          description: The counties to choose from, if the place in a quote is ambiguous.
+          items:
+            type: object
+            required: [county, name, state]
+            properties:
+              county: { $ref: '#/components/schemas/County' }
+              name: { type: string }
+              state: { type: string }
         errors:
           type: array
           description: Everything that is wrong with the input, up to a limit.

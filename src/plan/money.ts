@@ -8,8 +8,8 @@ export const fromCents = (cents: number): number => cents / 100;
 export const divideRounded = (dividend: number, divisor: number): number =>
   Math.floor((2 * dividend + divisor) / (2 * divisor));
 
-const million = 1_000_000;
+/** In floating point, an exact half cent can come out a hair below the half. */
+const tolerance = 1e-6;
 
-/** Returns a share of an amount, such as 0.9631 of a premium, to the nearest cent. Shares count to six decimals. */
-export const takeShare = (cents: number, share: number): number =>
-  divideRounded(cents * Math.round(share * million), million);
+/** Returns a share of an amount, such as 0.9631 of a premium, to the nearest cent. */
+export const takeShare = (cents: number, share: number): number => Math.round(cents * share + tolerance);

@@ -85,12 +85,17 @@ export function isValidOn(
   return (validFrom === undefined || validFrom <= day) && (validTo === undefined || day <= validTo);
 }
 
-export function appliesAt(rates: Rates, { county, zipCode, day }: Place): boolean {
-  if (day === undefined ? !rates.isFirst : !isValidOn(rates, day)) return false;
+/** Whether rates are for this county and ZIP code, on whatever day. */
+export function coversAddress(rates: Rates, { county, zipCode }: Place): boolean {
   if (rates.counties.includes(county)) return true;
   return (
     zipCode !== undefined && (rates.zipCodes?.[county]?.some((start) => zipCode.startsWith(start)) ?? false)
   );
+}
+
+export function appliesAt(rates: Rates, place: Place): boolean {
+  const isCurrent = place.day === undefined ? rates.isFirst : isValidOn(rates, place.day);
+  return isCurrent && coversAddress(rates, place);
 }
 
 /**
@@ -126,7 +131,7 @@ export function lowestPremium(planRates: readonly Rates[], household: Household)
 }
 
 /** A premium is by age or by family tier, never both. Where a plan has both (New York), rates by age are for children alone. */
-function priceHousehold(rates: Rates, household: Household): number | NoPremium {
+export function priceHousehold(rates: Rates, household: Household): number | NoPremium {
   if (rates.byTier === undefined) return priceByAge(rates, household);
   const byTier = priceByTier(rates, household);
   if (rates.byAge === undefined) return byTier;

@@ -7,3 +7,24 @@ export type Plan = Schemas['Plan'];
 export type Benefit = Schemas['Benefit'];
 export type Premium = Schemas['Premium'];
 export type CostShares = Schemas['MemberCostShare'];
+export type QuoteRequest = Schemas['QuoteRequest'];
+export type QuotePerson = Schemas['QuotePerson'];
+export type Care = Schemas['Care'];
+export type CareYearName = Schemas['CareYearName'];
+export type Program = Schemas['Program'];
+export type Note = Schemas['Note'];
+
+/** A part of a response whose optional properties may also be undefined, which JSON leaves out. */
+type Sparse<Value> = Value extends readonly (infer Item)[]
+  ? readonly Sparse<Item>[]
+  : Value extends object
+    ? {
+        readonly [Name in keyof Value]:
+          | Sparse<Value[Name]>
+          | (undefined extends Value[Name] ? undefined : never);
+      }
+    : Value;
+
+export type Quote = Sparse<Schemas['Quote']>;
+export type QuoteItem = Sparse<Schemas['QuoteItem']>;
+export type Subsidy = Sparse<Schemas['Subsidy']>;

@@ -3,6 +3,7 @@ import type { Context } from '../context.ts';
 import { pathFaults, treeFaults } from '../plan-document.ts';
 import { changes } from './changes.ts';
 import { createPlan } from './create-plan.ts';
+import { createQuote } from './create-quote.ts';
 import {
   dropDeadLetter,
   getDeadLetter,
@@ -48,6 +49,7 @@ export const handlers: Handlers<Context> = {
   getObject,
   getIndexing,
   listPlans,
+  createQuote,
   getMarket,
   declareMarket,
   searchPlans,

@@ -22,7 +22,7 @@ export const declareMarket: Handlers<Context>['declareMarket'] = async (request,
   return { status: 204, headers: { 'change-token': token } };
 };
 
-function chooseOrg(context: Context, principal: Principal, named: string | undefined): string {
+export function chooseOrg(context: Context, principal: Principal, named: string | undefined): string {
   const caller = toCaller(context, principal);
   const org = named ?? caller.org;
   if (org === undefined)

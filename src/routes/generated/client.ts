@@ -35,6 +35,9 @@ interface Routes {
     readonly suggestions: {
       readonly get: Route<'suggest'>;
     };
+    readonly quotes: {
+      readonly post: Route<'createQuote'>;
+    };
     readonly search: {
       readonly post: Route<'searchPlans'>;
     };

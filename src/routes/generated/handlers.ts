@@ -47,6 +47,17 @@ export interface Requests {
     /** Aborted when the client disconnects before the response is complete. */
     readonly signal: ClientSignal;
   };
+  createQuote: {
+    readonly params: Readonly<Record<never, never>>;
+    readonly query: Readonly<Record<never, never>>;
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['createQuote']['parameters']['header']>['Change-Token']>; };
+    readonly body: operations['createQuote']['requestBody']['content']['application/json'];
+    readonly principal: Principal;
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
   searchPlans: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: Readonly<Record<never, never>>;
@@ -381,6 +392,18 @@ export interface Answers {
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['suggest']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['suggest']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['suggest']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['suggest']['responses'][503]['headers']['Retry-After'] }>>;
+  createQuote: 
+    | { readonly status: 200; readonly headers: Only<{ readonly 'cache-control': operations['createQuote']['responses'][200]['headers']['Cache-Control'] }>; readonly body: Body<operations['createQuote']['responses'][200]['content']['application/json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['createQuote']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['createQuote']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'body-timeout', Only<NoHeaders>>
+    | ProblemAnswer<'body-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['createQuote']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['createQuote']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['createQuote']['responses'][415]['headers']['Accept-Post']>; readonly 'accept-patch'?: NonNullable<operations['createQuote']['responses'][415]['headers']['Accept-Patch']> }>>
+    | ProblemAnswer<'invalid-body', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['createQuote']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['createQuote']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['createQuote']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['createQuote']['responses'][503]['headers']['Retry-After'] }>>;
   searchPlans: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['searchPlans']['responses'][200]['content']['application/json']> }
     | ProblemAnswer<'malformed-body' | 'malformed-parameter' | 'foreign-cursor', Only<NoHeaders>>

@@ -95,6 +95,21 @@ export function createRoutes<Context>(
       parse: 'none',
       methods: { path: '/v1/suggestions', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     })
+    .post('/v1/quotes', answer('createQuote'), {
+      operation: { id: 'createQuote', path: '/v1/quotes', answers: answers.createQuote },
+      scopes: ['plans:read'],
+      consumes: { required: true, mediaTypes: ['application/json'] },
+      produces: ['application/json'],
+      parameters: [
+        { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+      ],
+      requestBody: { content: { 'application/json': checks.checkQuoteRequest }, bulk: 'POST /v1/imports' },
+      parse: 'none',
+    })
+    .all('/v1/quotes', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/quotes', allow: 'OPTIONS, POST', accepts: { 'accept-post': 'application/json' } },
+    })
     .post('/v1/search', answer('searchPlans'), {
       operation: { id: 'searchPlans', path: '/v1/search', answers: answers.searchPlans },
       scopes: ['plans:read'],

@@ -44,6 +44,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/quotes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Quote plans for a household
+         * @description Returns the plans that these people can buy where they live, each once and in the variant that they get, with the monthly premium after the premium tax credit and the cost of their care. Nothing is stored. This is a `POST` so that incomes and health needs stay out of URLs; they are never logged or cached either. If a ZIP code is in several counties, the response is 422 and lists them in `counties`.
+         */
+        post: operations["createQuote"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/search": {
         parameters: {
             query?: never;
@@ -1277,6 +1297,305 @@ export interface components {
                 /** @description Absent for whole counties. */
                 zipCodes?: string[];
             }[];
+        };
+        /** @description A household and where it lives. Send `county`, `zipCode` or both. */
+        QuoteRequest: {
+            /** @description Defaults to the year of `effectiveDate`, or else to the newest year with plans in the county. */
+            planYear?: number;
+            /** @description The first day of coverage. Without it, each plan's first rates of the year apply. */
+            effectiveDate?: components["schemas"]["Day"];
+            county?: components["schemas"]["County"];
+            zipCode?: string;
+            /** @description Whose plans to quote. Defaults to your own organization. */
+            org?: components["schemas"]["Org"];
+            /**
+             * Format: double
+             * @description The household's expected modified adjusted gross income for the year, in dollars. Without it, no credit is calculated.
+             */
+            income?: number;
+            /** @description Everyone on the tax return, including people who are not listed. Defaults to the number of `people`. */
+            householdSize?: number;
+            people: components["schemas"]["QuotePerson"][];
+            /** @description The monthly benchmark premium, if you know it. Requires `income`. */
+            benchmark?: components["schemas"]["MonthlyPrice"];
+            /** @description The monthly tax credit, if you know it. Add `income` to get cost-sharing reductions, too. */
+            credit?: components["schemas"]["MonthlyPrice"];
+            /** @description Includes catastrophic plans even if someone is 30 or older. */
+            hasCatastrophicExemption?: boolean;
+            /**
+             * @description Defaults to `medical`.
+             * @enum {string}
+             */
+            coverage?: "medical" | "dental";
+            /**
+             * @description Defaults to `individual`.
+             * @enum {string}
+             */
+            market?: "individual" | "small-group";
+            /**
+             * @description Defaults to `on`. With `any`, a plan that is sold both ways appears in its on-exchange variant.
+             * @enum {string}
+             */
+            exchange?: "on" | "off" | "any";
+            /** @description Narrows the list, but never changes the credit. A list matches any of its values. */
+            filter?: {
+                /** @description Bronze includes Expanded Bronze. */
+                metalLevel?: components["schemas"]["Words"][];
+                planType?: components["schemas"]["Words"][];
+                issuer?: components["schemas"]["Words"][];
+                /** @description The id of any variant selects the plan. */
+                objectId?: components["schemas"]["ObjectId"][];
+                deductibleMax?: components["schemas"]["Dollars"];
+                netPremiumMax?: components["schemas"]["Dollars"];
+                isHsaEligible?: boolean;
+                isStandardized?: boolean;
+                hasChildDental?: boolean;
+                hasAdultDental?: boolean;
+            };
+            /** @description Services whose cost sharing each item should show. */
+            services?: components["schemas"]["ServiceCode"][];
+            /**
+             * @description Lowest first, with unknown amounts last. Defaults to `netPremium`.
+             * @enum {string}
+             */
+            sort?: "netPremium" | "premium" | "yearlyCost" | "worstCase" | "deductible" | "outOfPocketLimit";
+            /** @description How many items to skip. */
+            offset?: number;
+            /** @description The most items to return. Defaults to 20. */
+            limit?: number;
+            /** @description `careYears` also adds `defaultPrices`. */
+            include?: ("facets" | "careYears")[];
+        };
+        QuotePerson: {
+            /** @description On the first day of coverage. */
+            age: number;
+            usesTobacco?: boolean;
+            /** @description A member of a federally recognized tribe or an Alaska Native corporation shareholder. */
+            isTribalMember?: boolean;
+            /**
+             * @description Matters for plans priced by family tier. By default, the two oldest people 21 or older are a couple, and others under 26 are dependents.
+             * @enum {string}
+             */
+            relationship?: "self" | "spouse" | "dependent";
+            /** @description Overrides the guess from age and income. Use `none` to quote this person in any case. */
+            program?: components["schemas"]["Program"];
+            careYear?: components["schemas"]["CareYearName"];
+            /** @description Expected care, in addition to `careYear`. At most 100 entries for all people together. */
+            care?: components["schemas"]["Care"][];
+        };
+        /**
+         * @description The public program that probably covers a person instead of a Marketplace plan.
+         * @enum {string}
+         */
+        Program: "none" | "medicaid" | "medicaid-or-chip" | "medicare" | "state-program";
+        /**
+         * @description A named year of care. `"include": ["careYears"]` shows what each contains.
+         * @enum {string}
+         */
+        CareYearName: "low" | "medium" | "high" | "diabetes" | "birth";
+        Care: {
+            service: components["schemas"]["ServiceCode"];
+            /** @description Visits, stays or prescriptions in the year. Defaults to 1. */
+            count?: number;
+            /** @description The length of each stay, for copays per day. Defaults to 1. */
+            days?: number;
+            /**
+             * Format: double
+             * @description The allowed amount for one visit, whole stay or prescription. Required unless the service has a default price.
+             */
+            price?: number;
+        };
+        /**
+         * @description The `code` of a benefit.
+         * @example primary-care
+         */
+        ServiceCode: string;
+        /** Format: double */
+        Dollars: number;
+        Note: {
+            /** @description Identifies the kind of note. Later versions may add kinds. */
+            code: string;
+            /** @description A sentence for the shopper. */
+            text: string;
+        };
+        Quote: {
+            planYear: number;
+            county: components["schemas"]["County"];
+            /** @example Harris County, TX */
+            countyName: string;
+            /** @example TX */
+            state: string;
+            /** @description True if no ZIP code was sent, and plans or rates differ within the county. */
+            needsZipCode: boolean;
+            subsidy?: components["schemas"]["Subsidy"];
+            /** @description In the order of the request. */
+            people: {
+                program: components["schemas"]["Program"];
+                /** @description Whether premiums and care include this person. */
+                isQuoted: boolean;
+            }[];
+            /**
+             * @description The tier assumed for plans priced by family tier, if the county has any.
+             * @example coupleAndOneChild
+             */
+            familyTier?: string;
+            items: components["schemas"]["QuoteItem"][];
+            /** @description The number of plans that match the filter. */
+            total: number;
+            /** @description Plans that these people may be able to buy, but that cannot be priced. The filter does not apply. */
+            leftOut: {
+                objectId: string;
+                planName?: string;
+                issuer?: string;
+                /** @enum {string} */
+                reason: "needs-zip-code" | "unknown-rate" | "no-family-tier" | "missing-variant";
+            }[];
+            leftOutTotal: number;
+            /** @description Plans by value. Each count ignores the filter on its own property. */
+            facets?: {
+                metalLevel: components["schemas"]["FacetValues"];
+                planType: components["schemas"]["FacetValues"];
+                issuer: components["schemas"]["FacetValues"];
+                /** @description The yes-or-no filters, such as `isHsaEligible`. */
+                features: components["schemas"]["FacetValues"];
+            };
+            /** @description The named years of care. Edit a list and send it as a person's `care`. */
+            careYears?: {
+                name: string;
+                label: string;
+                care: components["schemas"]["Care"][];
+            }[];
+            defaultPrices?: {
+                service: string;
+                name: string;
+                price: components["schemas"]["Dollars"];
+            }[];
+            assumptions: components["schemas"]["Note"][];
+            disclaimer: string;
+        };
+        /** @description The premium tax credit. Only for individual medical plans, and only if the request has `income` or `credit`. */
+        Subsidy: {
+            /**
+             * @description Unless it is `estimated`, plans are shown at full price.
+             * @enum {string}
+             */
+            status: "estimated" | "income-too-low" | "income-too-high" | "other-program" | "unknown-year" | "unknown-state" | "no-benchmark";
+            /**
+             * @description Why the status is `no-benchmark`.
+             * @enum {string}
+             */
+            reason?: "undeclared-market" | "missing-plan" | "no-silver-plan" | "no-dental-plan" | "needs-zip-code" | "unknown-rate" | "unknown-ehb-share" | "unknown-child-dental";
+            /** @description The result, in words for the shopper. */
+            detail: string;
+            /** @description The monthly credit. Absent if it is unknown. */
+            credit?: components["schemas"]["Dollars"];
+            /** @description The monthly premium for essential health benefits in the second-lowest-cost silver plan. */
+            benchmark?: components["schemas"]["Dollars"];
+            /** @description The `objectId` of that plan. */
+            benchmarkPlan?: string;
+            /** @description How many silver plans the benchmark was chosen from. */
+            silverPlanCount?: number;
+            /** @description How many insurers offer them. */
+            issuerCount?: number;
+            povertyLine?: components["schemas"]["Dollars"];
+            /** @description Income as a percentage of the poverty line, without decimals. */
+            povertyPercent?: number;
+            /**
+             * Format: double
+             * @description The percentage of its income that the household is expected to pay.
+             * @example 6.6
+             */
+            applicablePercentage?: number;
+            yearlyContribution?: components["schemas"]["Dollars"];
+            monthlyContribution?: components["schemas"]["Dollars"];
+            /**
+             * @description The variant of silver plans that the household gets.
+             * @example 06
+             */
+            silverVariant: string;
+            /** @example Silver 94 */
+            silverVariantLabel: string;
+            /** @description The calculation, with the source of each step. */
+            steps: {
+                text: string;
+                source: string;
+            }[];
+        };
+        /** @description A plan for this household. Whatever is unknown is absent, never 0. */
+        QuoteItem: {
+            /** @description The variant that this household gets. */
+            objectId: string;
+            planName?: string;
+            issuer?: string;
+            metalLevel?: string;
+            planType: string;
+            /** @example 06 */
+            variant?: string;
+            /** @example Silver 94 */
+            variantLabel?: string;
+            /** @description The monthly premium before the credit. */
+            premium: components["schemas"]["Dollars"];
+            /** @description The part of the monthly credit that this plan gets. */
+            credit: components["schemas"]["Dollars"];
+            /** @description The monthly premium after the credit. */
+            netPremium: components["schemas"]["Dollars"];
+            /** @description What the household pays for the care in the request. */
+            careCost?: components["schemas"]["Dollars"];
+            careCostParts?: {
+                deductible: components["schemas"]["Dollars"];
+                copay: components["schemas"]["Dollars"];
+                coinsurance: components["schemas"]["Dollars"];
+                notCovered: components["schemas"]["Dollars"];
+            };
+            /** @description 12 net premiums plus the cost of care. */
+            yearlyCost?: components["schemas"]["Dollars"];
+            /** @description 12 net premiums plus the out-of-pocket maximum. Care that does not count toward that maximum is extra. */
+            worstCase?: components["schemas"]["Dollars"];
+            /** @description The individual deductible for one person, or the family deductible for more. */
+            deductible?: components["schemas"]["Dollars"];
+            /** @description The deductible of each member of a family. */
+            deductiblePerPerson?: components["schemas"]["Dollars"];
+            /** @description The separate deductible for drugs, if there is one. */
+            drugDeductible?: components["schemas"]["Dollars"];
+            drugDeductiblePerPerson?: components["schemas"]["Dollars"];
+            /** @description The out-of-pocket maximum for one person, or the family maximum for more. */
+            outOfPocketLimit?: components["schemas"]["Dollars"];
+            outOfPocketLimitPerPerson?: components["schemas"]["Dollars"];
+            isHsaEligible?: boolean;
+            /** @description Whether the plan follows a standardized design of CMS. */
+            isStandardized: boolean;
+            /** @description Whether seeing a specialist requires a referral. */
+            needsReferral?: boolean;
+            /** @description Whether checkups, basic and major dental care for children are all covered. */
+            hasChildDental?: boolean;
+            /** @description The same for adults. */
+            hasAdultDental: boolean;
+            documents?: components["schemas"]["Documents"];
+            /** @description In-network cost sharing for the requested `services`, with the properties of a `Benefit`. Without `covered`, the plan does not list the service. */
+            services?: {
+                service: string;
+                covered?: boolean;
+                copay?: components["schemas"]["Dollars"];
+                /** Format: double */
+                coinsurance?: number;
+                per?: components["schemas"]["Per"];
+                deductibleApplies?: components["schemas"]["DeductibleApplies"];
+                /** @description The source's wording, if it states no amount. */
+                text?: string;
+                limit?: {
+                    /** Format: double */
+                    quantity: number;
+                    unit: string;
+                    period: string;
+                };
+                freeVisits?: number;
+                copayVisits?: number;
+                maxCopayDays?: number;
+                maxCoinsurance?: components["schemas"]["Dollars"];
+                isExcludedFromOutOfPocketLimit?: boolean;
+            }[];
+            /** @description What the shopper should know about these figures. */
+            notes?: components["schemas"]["Note"][];
         };
         PlanPage: {
             items: components["schemas"]["PlanSummary"][];
@@ -2625,6 +2944,12 @@ export interface components {
              */
             instance?: string;
             owner?: components["schemas"]["ObjectId"];
+            /** @description The counties to choose from, if the place in a quote is ambiguous. */
+            counties?: {
+                county: components["schemas"]["County"];
+                name: string;
+                state: string;
+            }[];
             /** @description Everything that is wrong with the input, up to a limit. */
             errors?: components["schemas"]["Fault"][];
         };
@@ -3306,6 +3631,48 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    createQuote: {
+        parameters: {
+            query?: never;
+            header?: {
+                /**
+                 * @description The `Change-Token` of an earlier write. The response then includes that write, or is 503 if that takes too long.
+                 * @example 1511222400000000
+                 */
+                "Change-Token"?: components["parameters"]["ChangeToken"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["QuoteRequest"];
+            };
+        };
+        responses: {
+            /** @description The quote. */
+            200: {
+                headers: {
+                    /** @description A quote is personal, so no cache may keep it. */
+                    "Cache-Control": "no-store";
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Quote"];
+                };
+            };
+            400: components["responses"]["Malformed"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            406: components["responses"]["NotAcceptable"];
+            408: components["responses"]["BodyTimeout"];
+            413: components["responses"]["TooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Invalid"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
         };

@@ -402,11 +402,11 @@ function withArticle(type) {
 function counted(limit, unit) {
   return `${limit} ${unit}${limit === 1 ? "" : "s"}`;
 }
-var checkAge = validate940;
-function validate940(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAge = validate973;
+function validate973(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate940.evaluated;
+  const evaluated0 = validate973.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -433,15 +433,15 @@ function validate940(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
   }
-  validate940.errors = vErrors;
+  validate973.errors = vErrors;
   return errors === 0;
 }
-validate940.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkAmount = validate972;
-function validate972(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate973.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkAmount = validate1005;
+function validate1005(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate972.evaluated;
+  const evaluated0 = validate1005.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -467,15 +467,15 @@ function validate972(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate972.errors = vErrors;
+  validate1005.errors = vErrors;
   return errors === 0;
 }
-validate972.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkCacheControl = validate941;
-function validate941(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1005.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkCacheControl = validate974;
+function validate974(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate941.evaluated;
+  const evaluated0 = validate974.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -500,16 +500,16 @@ function validate941(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate941.errors = vErrors;
+  validate974.errors = vErrors;
   return errors === 0;
 }
-validate941.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkCacheStatus = validate942;
-var pattern234 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
-function validate942(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate974.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkCacheStatus = validate975;
+var pattern253 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
+function validate975(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate942.evaluated;
+  const evaluated0 = validate975.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -517,7 +517,7 @@ function validate942(data, { instancePath = "", parentData, parentDataProperty, 
     evaluated0.items = undefined;
   }
   if (typeof data === "string") {
-    if (!pattern234.test(data)) {
+    if (!pattern253.test(data)) {
       const err0 = { instancePath, schemaPath: "#/pattern", keyword: "pattern", params: { pattern: "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" }, message: 'must match pattern "' + "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" + '"' };
       if (vErrors === null) {
         vErrors = [err0];
@@ -535,13 +535,13 @@ function validate942(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate942.errors = vErrors;
+  validate975.errors = vErrors;
   return errors === 0;
 }
-validate942.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkChanges = validate973;
+validate975.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkChanges = validate1006;
 var func3 = Object.prototype.hasOwnProperty;
-var schema410 = { type: "object", additionalProperties: false, required: ["position", "revision", "operation", "objectId", "at", "plan"], properties: { position: { $ref: "#/$defs/Position" }, revision: { $ref: "#/$defs/RevisionNumber" }, operation: { type: "string", enum: ["create", "replace", "patch", "delete", "touch"] }, objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, actor: { type: "string" }, statedByClient: { $ref: "#/$defs/StatedByClient" }, at: { type: "string", format: "date-time" }, etag: { $ref: "#/$defs/EntityTag" }, plan: { anyOf: [{ $ref: "#/$defs/Plan" }, { type: "null" }] } } };
+var schema517 = { type: "object", additionalProperties: false, required: ["position", "revision", "operation", "objectId", "at", "plan"], properties: { position: { $ref: "#/$defs/Position" }, revision: { $ref: "#/$defs/RevisionNumber" }, operation: { type: "string", enum: ["create", "replace", "patch", "delete", "touch"] }, objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, actor: { type: "string" }, statedByClient: { $ref: "#/$defs/StatedByClient" }, at: { type: "string", format: "date-time" }, etag: { $ref: "#/$defs/EntityTag" }, plan: { anyOf: [{ $ref: "#/$defs/Plan" }, { type: "null" }] } } };
 var func0 = require_ucs2length().default;
 var func91 = chooseBranch;
 var pattern1 = new RegExp("^[A-Za-z0-9._~-]{1,2048}$", "u");
@@ -4806,10 +4806,10 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
   return errors === 0;
 }
 validate77.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate207(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate240(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate207.evaluated;
+  const evaluated0 = validate240.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -4872,7 +4872,7 @@ function validate207(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema410.properties, key0)) {
+      if (!func3.call(schema517.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["position", "revision", "operation", "objectId", "_org", "actor", "statedByClient", "at", "etag", "plan"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -4948,7 +4948,7 @@ function validate207(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data2 === "create" || data2 === "replace" || data2 === "patch" || data2 === "delete" || data2 === "touch")) {
-        const err13 = { instancePath: instancePath + "/operation", schemaPath: "#/properties/operation/enum", keyword: "enum", params: { allowedValues: schema410.properties.operation.enum }, message: "must be equal to one of the allowed values" };
+        const err13 = { instancePath: instancePath + "/operation", schemaPath: "#/properties/operation/enum", keyword: "enum", params: { allowedValues: schema517.properties.operation.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -5206,14 +5206,14 @@ function validate207(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate207.errors = vErrors;
+  validate240.errors = vErrors;
   return errors === 0;
 }
-validate207.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate974(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate240.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1007(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate974.evaluated;
+  const evaluated0 = validate1007.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5271,8 +5271,8 @@ function validate974(data, { instancePath = "", parentData, parentDataProperty, 
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate207(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate207.errors : append(vErrors, validate207.errors);
+            if (!validate240(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate240.errors : append(vErrors, validate240.errors);
               errors = vErrors.length;
             }
           }
@@ -5318,66 +5318,33 @@ function validate974(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate974.errors = vErrors;
+  validate1007.errors = vErrors;
   return errors === 0;
 }
-validate974.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate973(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1007.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1006(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate973.evaluated;
+  const evaluated0 = validate1006.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate974(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate974.errors : append(vErrors, validate974.errors);
+  if (!validate1007(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1007.errors : append(vErrors, validate1007.errors);
     errors = vErrors.length;
   }
-  validate973.errors = vErrors;
+  validate1006.errors = vErrors;
   return errors === 0;
 }
-validate973.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkChanges200CacheControl = validate943;
-function validate943(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1006.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkChangesLimit = validate976;
+function validate976(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate943.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
-  if (typeof data !== "string") {
-    const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "string" }, message: "must be string" };
-    if (vErrors === null) {
-      vErrors = [err0];
-    } else {
-      vErrors.push(err0);
-    }
-    errors++;
-  }
-  if (data !== "no-store") {
-    const err1 = { instancePath, schemaPath: "#/const", keyword: "const", params: { allowedValue: "no-store" }, message: "must be equal to constant" };
-    if (vErrors === null) {
-      vErrors = [err1];
-    } else {
-      vErrors.push(err1);
-    }
-    errors++;
-  }
-  validate943.errors = vErrors;
-  return errors === 0;
-}
-validate943.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkChangesLimit = validate944;
-function validate944(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  const evaluated0 = validate944.evaluated;
+  const evaluated0 = validate976.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5413,15 +5380,15 @@ function validate944(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
   }
-  validate944.errors = vErrors;
+  validate976.errors = vErrors;
   return errors === 0;
 }
-validate944.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkCounty = validate977;
-function validate977(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate976.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkCounty = validate1010;
+function validate1010(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate977.evaluated;
+  const evaluated0 = validate1010.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5465,15 +5432,15 @@ function validate977(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate977.errors = vErrors;
+  validate1010.errors = vErrors;
   return errors === 0;
 }
-validate977.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkCreatePlanQueryIsDryRun = validate945;
-function validate945(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1010.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkCreatePlanQueryIsDryRun = validate977;
+function validate977(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate945.evaluated;
+  const evaluated0 = validate977.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5489,15 +5456,48 @@ function validate945(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate945.errors = vErrors;
+  validate977.errors = vErrors;
   return errors === 0;
 }
-validate945.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkDay = validate978;
+validate977.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkCreateQuote200CacheControl = validate978;
 function validate978(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const evaluated0 = validate978.evaluated;
+  if (evaluated0.dynamicProps) {
+    evaluated0.props = undefined;
+  }
+  if (evaluated0.dynamicItems) {
+    evaluated0.items = undefined;
+  }
+  if (typeof data !== "string") {
+    const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+    if (vErrors === null) {
+      vErrors = [err0];
+    } else {
+      vErrors.push(err0);
+    }
+    errors++;
+  }
+  if (data !== "no-store") {
+    const err1 = { instancePath, schemaPath: "#/const", keyword: "const", params: { allowedValue: "no-store" }, message: "must be equal to constant" };
+    if (vErrors === null) {
+      vErrors = [err1];
+    } else {
+      vErrors.push(err1);
+    }
+    errors++;
+  }
+  validate978.errors = vErrors;
+  return errors === 0;
+}
+validate978.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkDay = validate1011;
+function validate1011(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const evaluated0 = validate1011.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5523,19 +5523,19 @@ function validate978(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate978.errors = vErrors;
+  validate1011.errors = vErrors;
   return errors === 0;
 }
-validate978.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkDeadLetter = validate979;
-var schema391 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, message: { $ref: "#/$defs/DeadMessage" } } };
-var schema375 = { type: "string", enum: ["search", "history"] };
-var schema396 = { type: "object", additionalProperties: false, required: ["headers", "encoding", "content"], properties: { messageId: { type: "string" }, contentType: { type: "string" }, headers: { type: "object", additionalProperties: true }, encoding: { type: "string", enum: ["utf-8", "base64"] }, content: { type: "string" } } };
-var pattern99 = new RegExp("^[0-9a-f]{32}$", "u");
-function validate980(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1011.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkDeadLetter = validate1012;
+var schema498 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, message: { $ref: "#/$defs/DeadMessage" } } };
+var schema482 = { type: "string", enum: ["search", "history"] };
+var schema503 = { type: "object", additionalProperties: false, required: ["headers", "encoding", "content"], properties: { messageId: { type: "string" }, contentType: { type: "string" }, headers: { type: "object", additionalProperties: true }, encoding: { type: "string", enum: ["utf-8", "base64"] }, content: { type: "string" } } };
+var pattern100 = new RegExp("^[0-9a-f]{32}$", "u");
+function validate1013(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate980.evaluated;
+  const evaluated0 = validate1013.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5625,7 +5625,7 @@ function validate980(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema391.properties, key0)) {
+      if (!func3.call(schema498.properties, key0)) {
         const err9 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision", "message"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err9];
@@ -5638,7 +5638,7 @@ function validate980(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.deadLetterId !== undefined && func3.call(data, "deadLetterId")) {
       let data0 = data.deadLetterId;
       if (typeof data0 === "string") {
-        if (!pattern99.test(data0)) {
+        if (!pattern100.test(data0)) {
           const err10 = { instancePath: instancePath + "/deadLetterId", schemaPath: "#/$defs/DeadLetterId/pattern", keyword: "pattern", params: { pattern: "^[0-9a-f]{32}$" }, message: 'must match pattern "' + "^[0-9a-f]{32}$" + '"' };
           if (vErrors === null) {
             vErrors = [err10];
@@ -5669,7 +5669,7 @@ function validate980(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err13 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema375.enum }, message: "must be equal to one of the allowed values" };
+        const err13 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema482.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -5790,7 +5790,7 @@ function validate980(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err24 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema391.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err24 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema498.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err24];
         } else {
@@ -5958,7 +5958,7 @@ function validate980(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data14 === "utf-8" || data14 === "base64")) {
-            const err40 = { instancePath: instancePath + "/message/encoding", schemaPath: "#/$defs/DeadMessage/properties/encoding/enum", keyword: "enum", params: { allowedValues: schema396.properties.encoding.enum }, message: "must be equal to one of the allowed values" };
+            const err40 = { instancePath: instancePath + "/message/encoding", schemaPath: "#/$defs/DeadMessage/properties/encoding/enum", keyword: "enum", params: { allowedValues: schema503.properties.encoding.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err40];
             } else {
@@ -5997,33 +5997,33 @@ function validate980(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate980.errors = vErrors;
+  validate1013.errors = vErrors;
   return errors === 0;
 }
-validate980.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate979(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1013.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1012(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate979.evaluated;
+  const evaluated0 = validate1012.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate980(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate980.errors : append(vErrors, validate980.errors);
+  if (!validate1013(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1013.errors : append(vErrors, validate1013.errors);
     errors = vErrors.length;
   }
-  validate979.errors = vErrors;
+  validate1012.errors = vErrors;
   return errors === 0;
 }
-validate979.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkDeadLetterId = validate982;
-function validate982(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1012.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkDeadLetterId = validate1015;
+function validate1015(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate982.evaluated;
+  const evaluated0 = validate1015.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -6031,7 +6031,7 @@ function validate982(data, { instancePath = "", parentData, parentDataProperty, 
     evaluated0.items = undefined;
   }
   if (typeof data === "string") {
-    if (!pattern99.test(data)) {
+    if (!pattern100.test(data)) {
       const err0 = { instancePath, schemaPath: "components#/$defs/DeadLetterId/pattern", keyword: "pattern", params: { pattern: "^[0-9a-f]{32}$" }, message: 'must match pattern "' + "^[0-9a-f]{32}$" + '"' };
       if (vErrors === null) {
         vErrors = [err0];
@@ -6049,16 +6049,16 @@ function validate982(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate982.errors = vErrors;
+  validate1015.errors = vErrors;
   return errors === 0;
 }
-validate982.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkDeadLetterPage = validate983;
-var schema378 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" } } };
-function validate186(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1015.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkDeadLetterPage = validate1016;
+var schema485 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" } } };
+function validate219(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate186.evaluated;
+  const evaluated0 = validate219.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -6139,7 +6139,7 @@ function validate186(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema378.properties, key0)) {
+      if (!func3.call(schema485.properties, key0)) {
         const err8 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err8];
@@ -6152,7 +6152,7 @@ function validate186(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.deadLetterId !== undefined && func3.call(data, "deadLetterId")) {
       let data0 = data.deadLetterId;
       if (typeof data0 === "string") {
-        if (!pattern99.test(data0)) {
+        if (!pattern100.test(data0)) {
           const err9 = { instancePath: instancePath + "/deadLetterId", schemaPath: "#/$defs/DeadLetterId/pattern", keyword: "pattern", params: { pattern: "^[0-9a-f]{32}$" }, message: 'must match pattern "' + "^[0-9a-f]{32}$" + '"' };
           if (vErrors === null) {
             vErrors = [err9];
@@ -6183,7 +6183,7 @@ function validate186(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema375.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema482.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -6304,7 +6304,7 @@ function validate186(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema378.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema485.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err23];
         } else {
@@ -6394,14 +6394,14 @@ function validate186(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate186.errors = vErrors;
+  validate219.errors = vErrors;
   return errors === 0;
 }
-validate186.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate984(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate219.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1017(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate984.evaluated;
+  const evaluated0 = validate1017.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -6459,8 +6459,8 @@ function validate984(data, { instancePath = "", parentData, parentDataProperty, 
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate186(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate186.errors : append(vErrors, validate186.errors);
+            if (!validate219(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate219.errors : append(vErrors, validate219.errors);
               errors = vErrors.length;
             }
           }
@@ -6517,33 +6517,33 @@ function validate984(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate984.errors = vErrors;
+  validate1017.errors = vErrors;
   return errors === 0;
 }
-validate984.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate983(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1017.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1016(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate983.evaluated;
+  const evaluated0 = validate1016.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate984(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate984.errors : append(vErrors, validate984.errors);
+  if (!validate1017(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1017.errors : append(vErrors, validate1017.errors);
     errors = vErrors.length;
   }
-  validate983.errors = vErrors;
+  validate1016.errors = vErrors;
   return errors === 0;
 }
-validate983.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkDeadLetterSummary = validate987;
-function validate988(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1016.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkDeadLetterSummary = validate1020;
+function validate1021(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate988.evaluated;
+  const evaluated0 = validate1021.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -6624,7 +6624,7 @@ function validate988(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema378.properties, key0)) {
+      if (!func3.call(schema485.properties, key0)) {
         const err8 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err8];
@@ -6637,7 +6637,7 @@ function validate988(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.deadLetterId !== undefined && func3.call(data, "deadLetterId")) {
       let data0 = data.deadLetterId;
       if (typeof data0 === "string") {
-        if (!pattern99.test(data0)) {
+        if (!pattern100.test(data0)) {
           const err9 = { instancePath: instancePath + "/deadLetterId", schemaPath: "#/$defs/DeadLetterId/pattern", keyword: "pattern", params: { pattern: "^[0-9a-f]{32}$" }, message: 'must match pattern "' + "^[0-9a-f]{32}$" + '"' };
           if (vErrors === null) {
             vErrors = [err9];
@@ -6668,7 +6668,7 @@ function validate988(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema375.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema482.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -6789,7 +6789,7 @@ function validate988(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema378.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema485.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err23];
         } else {
@@ -6879,33 +6879,33 @@ function validate988(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate988.errors = vErrors;
+  validate1021.errors = vErrors;
   return errors === 0;
 }
-validate988.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate987(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1021.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1020(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate987.evaluated;
+  const evaluated0 = validate1020.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate988(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate988.errors : append(vErrors, validate988.errors);
+  if (!validate1021(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1021.errors : append(vErrors, validate1021.errors);
     errors = vErrors.length;
   }
-  validate987.errors = vErrors;
+  validate1020.errors = vErrors;
   return errors === 0;
 }
-validate987.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkDifference = validate990;
-function validate161(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1020.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkDifference = validate1023;
+function validate194(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate161.evaluated;
+  const evaluated0 = validate194.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7023,14 +7023,14 @@ function validate161(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate161.errors = vErrors;
+  validate194.errors = vErrors;
   return errors === 0;
 }
-validate161.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate991(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate194.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1024(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate991.evaluated;
+  const evaluated0 = validate1024.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7086,14 +7086,14 @@ function validate991(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.from !== undefined && func3.call(data, "from")) {
-      if (!validate161(data.from, { instancePath: instancePath + "/from", parentData: data, parentDataProperty: "from", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate161.errors : append(vErrors, validate161.errors);
+      if (!validate194(data.from, { instancePath: instancePath + "/from", parentData: data, parentDataProperty: "from", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate194.errors : append(vErrors, validate194.errors);
         errors = vErrors.length;
       }
     }
     if (data.to !== undefined && func3.call(data, "to")) {
-      if (!validate161(data.to, { instancePath: instancePath + "/to", parentData: data, parentDataProperty: "to", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate161.errors : append(vErrors, validate161.errors);
+      if (!validate194(data.to, { instancePath: instancePath + "/to", parentData: data, parentDataProperty: "to", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate194.errors : append(vErrors, validate194.errors);
         errors = vErrors.length;
       }
     }
@@ -7223,33 +7223,33 @@ function validate991(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate991.errors = vErrors;
+  validate1024.errors = vErrors;
   return errors === 0;
 }
-validate991.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate990(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1024.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1023(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate990.evaluated;
+  const evaluated0 = validate1023.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate991(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate991.errors : append(vErrors, validate991.errors);
+  if (!validate1024(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1024.errors : append(vErrors, validate1024.errors);
     errors = vErrors.length;
   }
-  validate990.errors = vErrors;
+  validate1023.errors = vErrors;
   return errors === 0;
 }
-validate990.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkEntityTag = validate995;
-function validate995(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1023.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkEntityTag = validate1028;
+function validate1028(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate995.evaluated;
+  const evaluated0 = validate1028.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7275,16 +7275,16 @@ function validate995(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate995.errors = vErrors;
+  validate1028.errors = vErrors;
   return errors === 0;
 }
-validate995.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkEntityTags = validate996;
+validate1028.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkEntityTags = validate1029;
 var pattern4 = new RegExp('^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$', "u");
-function validate996(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1029(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate996.evaluated;
+  const evaluated0 = validate1029.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7319,15 +7319,15 @@ function validate996(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate996.errors = vErrors;
+  validate1029.errors = vErrors;
   return errors === 0;
 }
-validate996.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkGetMarketPathPlanYear = validate946;
-function validate946(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1029.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkGetMarketPathPlanYear = validate979;
+function validate979(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate946.evaluated;
+  const evaluated0 = validate979.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7363,15 +7363,15 @@ function validate946(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
   }
-  validate946.errors = vErrors;
+  validate979.errors = vErrors;
   return errors === 0;
 }
-validate946.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkGetPlanQueryAsOf = validate947;
-function validate947(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate979.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkGetPlanQueryAsOf = validate980;
+function validate980(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate947.evaluated;
+  const evaluated0 = validate980.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7397,16 +7397,16 @@ function validate947(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate947.errors = vErrors;
+  validate980.errors = vErrors;
   return errors === 0;
 }
-validate947.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkHeaderText = validate997;
+validate980.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkHeaderText = validate1030;
 var pattern2 = new RegExp("^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$", "u");
-function validate997(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1030(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate997.evaluated;
+  const evaluated0 = validate1030.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7441,15 +7441,15 @@ function validate997(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate997.errors = vErrors;
+  validate1030.errors = vErrors;
   return errors === 0;
 }
-validate997.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkHealth = validate998;
-function validate998(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1030.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkHealth = validate1031;
+function validate1031(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate998.evaluated;
+  const evaluated0 = validate1031.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7507,15 +7507,15 @@ function validate998(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate998.errors = vErrors;
+  validate1031.errors = vErrors;
   return errors === 0;
 }
-validate998.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkIdempotencyKey = validate948;
-function validate948(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1031.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkIdempotencyKey = validate981;
+function validate981(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate948.evaluated;
+  const evaluated0 = validate981.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7550,15 +7550,15 @@ function validate948(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate948.errors = vErrors;
+  validate981.errors = vErrors;
   return errors === 0;
 }
-validate948.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkIdempotencyReplayed = validate949;
-function validate949(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate981.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkIdempotencyReplayed = validate982;
+function validate982(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate949.evaluated;
+  const evaluated0 = validate982.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7583,16 +7583,16 @@ function validate949(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate949.errors = vErrors;
+  validate982.errors = vErrors;
   return errors === 0;
 }
-validate949.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkImportPlansQueryExisting = validate950;
-var schema861 = { type: "string", enum: ["keep", "replace"] };
-function validate950(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate982.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkImportPlansQueryExisting = validate983;
+var schema969 = { type: "string", enum: ["keep", "replace"] };
+function validate983(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate950.evaluated;
+  const evaluated0 = validate983.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7609,7 +7609,7 @@ function validate950(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "keep" || data === "replace")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema861.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema969.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -7617,16 +7617,16 @@ function validate950(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate950.errors = vErrors;
+  validate983.errors = vErrors;
   return errors === 0;
 }
-validate950.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkIndexing = validate999;
-var schema249 = { type: "object", additionalProperties: false, required: ["objectId", "committed", "searchable", "state"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, committed: { type: "integer", minimum: 1 }, searchable: { type: "integer", minimum: 0 }, state: { type: "string", enum: ["pending", "searchable", "failed"] }, reason: { type: "string" }, timeline: { $ref: "#/$defs/Timeline" }, traceId: { type: "string", pattern: "^[0-9a-f]{32}$" } } };
-function validate1000(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate983.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkIndexing = validate1032;
+var schema250 = { type: "object", additionalProperties: false, required: ["objectId", "committed", "searchable", "state"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, committed: { type: "integer", minimum: 1 }, searchable: { type: "integer", minimum: 0 }, state: { type: "string", enum: ["pending", "searchable", "failed"] }, reason: { type: "string" }, timeline: { $ref: "#/$defs/Timeline" }, traceId: { type: "string", pattern: "^[0-9a-f]{32}$" } } };
+function validate1033(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1000.evaluated;
+  const evaluated0 = validate1033.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7779,7 +7779,7 @@ function validate1000(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data3 === "pending" || data3 === "searchable" || data3 === "failed")) {
-        const err14 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema249.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err14 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema250.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err14];
         } else {
@@ -7936,7 +7936,7 @@ function validate1000(data, { instancePath = "", parentData, parentDataProperty,
     if (data.traceId !== undefined && func3.call(data, "traceId")) {
       let data11 = data.traceId;
       if (typeof data11 === "string") {
-        if (!pattern99.test(data11)) {
+        if (!pattern100.test(data11)) {
           const err28 = { instancePath: instancePath + "/traceId", schemaPath: "#/properties/traceId/pattern", keyword: "pattern", params: { pattern: "^[0-9a-f]{32}$" }, message: 'must match pattern "' + "^[0-9a-f]{32}$" + '"' };
           if (vErrors === null) {
             vErrors = [err28];
@@ -7964,34 +7964,34 @@ function validate1000(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1000.errors = vErrors;
+  validate1033.errors = vErrors;
   return errors === 0;
 }
-validate1000.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate999(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1033.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1032(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate999.evaluated;
+  const evaluated0 = validate1032.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1000(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1000.errors : append(vErrors, validate1000.errors);
+  if (!validate1033(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1033.errors : append(vErrors, validate1033.errors);
     errors = vErrors.length;
   }
-  validate999.errors = vErrors;
+  validate1032.errors = vErrors;
   return errors === 0;
 }
-validate999.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkIndexingState = validate951;
-var schema862 = { type: "string", enum: ["pending", "searchable", "failed"] };
-function validate951(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1032.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkIndexingState = validate984;
+var schema970 = { type: "string", enum: ["pending", "searchable", "failed"] };
+function validate984(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate951.evaluated;
+  const evaluated0 = validate984.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8008,7 +8008,7 @@ function validate951(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "pending" || data === "searchable" || data === "failed")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema862.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema970.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -8016,17 +8016,17 @@ function validate951(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate951.errors = vErrors;
+  validate984.errors = vErrors;
   return errors === 0;
 }
-validate951.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkJsonPatch = validate1002;
+validate984.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkJsonPatch = validate1035;
 var schema209 = { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { anyOf: [{ title: "add, replace or test", type: "object", required: ["op", "path", "value"], properties: { op: { type: "string", enum: ["add", "replace", "test"] }, path: { $ref: "#/$defs/JsonPointer" }, value: {} } }, { title: "remove", type: "object", required: ["op", "path"], properties: { op: { type: "string", const: "remove" }, path: { $ref: "#/$defs/JsonPointer" } } }, { title: "move or copy", type: "object", required: ["op", "from", "path"], properties: { op: { type: "string", enum: ["move", "copy"] }, from: { $ref: "#/$defs/JsonPointer" }, path: { $ref: "#/$defs/JsonPointer" } } }] } } };
 var pattern83 = new RegExp("^(?:/(?:[^~/]|~[01])*)*$", "u");
-function validate1003(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1036(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1003.evaluated;
+  const evaluated0 = validate1036.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8455,37 +8455,37 @@ function validate1003(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1003.errors = vErrors;
+  validate1036.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate1003.evaluated = { dynamicProps: false, dynamicItems: true };
-function validate1002(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1036.evaluated = { dynamicProps: false, dynamicItems: true };
+function validate1035(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1002.evaluated;
+  const evaluated0 = validate1035.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1003(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1003.errors : append(vErrors, validate1003.errors);
+  if (!validate1036(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1036.errors : append(vErrors, validate1036.errors);
     errors = vErrors.length;
   } else {
-    var items0 = validate1003.evaluated.items;
+    var items0 = validate1036.evaluated.items;
   }
-  validate1002.errors = vErrors;
+  validate1035.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate1002.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkLimit = validate952;
-function validate952(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1035.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkLimit = validate985;
+function validate985(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate952.evaluated;
+  const evaluated0 = validate985.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8521,15 +8521,15 @@ function validate952(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
   }
-  validate952.errors = vErrors;
+  validate985.errors = vErrors;
   return errors === 0;
 }
-validate952.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkListPlansQueryAge = validate953;
-function validate953(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate985.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkListPlansQueryAge = validate986;
+function validate986(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate953.evaluated;
+  const evaluated0 = validate986.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8630,17 +8630,17 @@ function validate953(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate953.errors = vErrors;
+  validate986.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate953.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryAttribute = validate954;
-var pattern235 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
-function validate954(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate986.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryAttribute = validate987;
+var pattern254 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
+function validate987(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate954.evaluated;
+  const evaluated0 = validate987.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8695,7 +8695,7 @@ function validate954(data, { instancePath = "", parentData, parentDataProperty, 
             }
             errors++;
           }
-          if (!pattern235.test(data0)) {
+          if (!pattern254.test(data0)) {
             const err3 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/pattern", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" + '"' };
             if (vErrors === null) {
               vErrors = [err3];
@@ -8749,17 +8749,17 @@ function validate954(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate954.errors = vErrors;
+  validate987.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate954.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryFacets = validate955;
-var schema866 = { type: "array", maxItems: 6, if: { minItems: 7 }, else: { items: { type: "string", enum: ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
-function validate955(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate987.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryFacets = validate988;
+var schema974 = { type: "array", maxItems: 6, if: { minItems: 7 }, else: { items: { type: "string", enum: ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
+function validate988(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate955.evaluated;
+  const evaluated0 = validate988.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8805,7 +8805,7 @@ function validate955(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "planYear" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "issuer" || data0 === "planType")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema866.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema974.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -8849,17 +8849,17 @@ function validate955(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate955.errors = vErrors;
+  validate988.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate955.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryInclude = validate956;
-var schema867 = { type: "array", maxItems: 2, if: { minItems: 3 }, else: { items: { type: "string", enum: ["plan", "total"] } } };
-function validate956(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate988.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryInclude = validate989;
+var schema975 = { type: "array", maxItems: 2, if: { minItems: 3 }, else: { items: { type: "string", enum: ["plan", "total"] } } };
+function validate989(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate956.evaluated;
+  const evaluated0 = validate989.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8905,7 +8905,7 @@ function validate956(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "plan" || data0 === "total")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema867.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema975.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -8949,16 +8949,16 @@ function validate956(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate956.errors = vErrors;
+  validate989.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate956.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryMarket = validate957;
-function validate957(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate989.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryMarket = validate990;
+function validate990(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate957.evaluated;
+  const evaluated0 = validate990.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9067,16 +9067,16 @@ function validate957(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate957.errors = vErrors;
+  validate990.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate957.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryMetalLevel = validate958;
-function validate958(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate990.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryMetalLevel = validate991;
+function validate991(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate958.evaluated;
+  const evaluated0 = validate991.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9185,16 +9185,16 @@ function validate958(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate958.errors = vErrors;
+  validate991.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate958.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryObjectId = validate959;
-function validate959(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate991.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryObjectId = validate992;
+function validate992(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate959.evaluated;
+  const evaluated0 = validate992.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9303,16 +9303,16 @@ function validate959(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate959.errors = vErrors;
+  validate992.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate959.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryPlanType = validate960;
-function validate960(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate992.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryPlanType = validate993;
+function validate993(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate960.evaluated;
+  const evaluated0 = validate993.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9347,15 +9347,15 @@ function validate960(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate960.errors = vErrors;
+  validate993.errors = vErrors;
   return errors === 0;
 }
-validate960.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkListPlansQueryPlanYear = validate961;
-function validate961(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate993.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkListPlansQueryPlanYear = validate994;
+function validate994(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate961.evaluated;
+  const evaluated0 = validate994.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9456,17 +9456,17 @@ function validate961(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate961.errors = vErrors;
+  validate994.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate961.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQuerySort = validate962;
-var schema876 = { type: "string", enum: ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
-function validate962(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate994.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQuerySort = validate995;
+var schema984 = { type: "string", enum: ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
+function validate995(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate962.evaluated;
+  const evaluated0 = validate995.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9483,7 +9483,7 @@ function validate962(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "objectId" || data === "planType" || data === "-planType" || data === "creationDate" || data === "-creationDate" || data === "planName" || data === "-planName" || data === "deductible" || data === "-deductible" || data === "outOfPocketLimit" || data === "-outOfPocketLimit" || data === "serviceCopay" || data === "-serviceCopay" || data === "premium" || data === "yearWithoutCare" || data === "yearWithDiabetes" || data === "yearAtMost")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema876.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema984.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -9491,15 +9491,15 @@ function validate962(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate962.errors = vErrors;
+  validate995.errors = vErrors;
   return errors === 0;
 }
-validate962.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkListPlansQueryState = validate963;
-function validate963(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate995.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkListPlansQueryState = validate996;
+function validate996(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate963.evaluated;
+  const evaluated0 = validate996.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9590,17 +9590,17 @@ function validate963(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate963.errors = vErrors;
+  validate996.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate963.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryVariant = validate964;
-var schema878 = { type: "string", enum: ["standard"] };
-function validate964(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate996.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryVariant = validate997;
+var schema986 = { type: "string", enum: ["standard"] };
+function validate997(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate964.evaluated;
+  const evaluated0 = validate997.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9617,7 +9617,7 @@ function validate964(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "standard")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema878.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema986.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -9625,15 +9625,15 @@ function validate964(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate964.errors = vErrors;
+  validate997.errors = vErrors;
   return errors === 0;
 }
-validate964.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkListPlansQueryZipCode = validate965;
-function validate965(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate997.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkListPlansQueryZipCode = validate998;
+function validate998(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate965.evaluated;
+  const evaluated0 = validate998.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9677,16 +9677,16 @@ function validate965(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate965.errors = vErrors;
+  validate998.errors = vErrors;
   return errors === 0;
 }
-validate965.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkLocation = validate966;
+validate998.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkLocation = validate999;
 var formats2 = /^(?:[a-z][a-z0-9+\-.]*:)?(?:\/?\/(?:(?:[a-z0-9\-._~!$&'()*+,;=:]|%[0-9a-f]{2})*@)?(?:\[(?:(?:(?:(?:[0-9a-f]{1,4}:){6}|::(?:[0-9a-f]{1,4}:){5}|(?:[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){4}|(?:(?:[0-9a-f]{1,4}:){0,1}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){3}|(?:(?:[0-9a-f]{1,4}:){0,2}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){2}|(?:(?:[0-9a-f]{1,4}:){0,3}[0-9a-f]{1,4})?::[0-9a-f]{1,4}:|(?:(?:[0-9a-f]{1,4}:){0,4}[0-9a-f]{1,4})?::)(?:[0-9a-f]{1,4}:[0-9a-f]{1,4}|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?))|(?:(?:[0-9a-f]{1,4}:){0,5}[0-9a-f]{1,4})?::[0-9a-f]{1,4}|(?:(?:[0-9a-f]{1,4}:){0,6}[0-9a-f]{1,4})?::)|[Vv][0-9a-f]+\.[a-z0-9\-._~!$&'()*+,;=:]+)\]|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?)|(?:[a-z0-9\-._~!$&'"()*+,;=]|%[0-9a-f]{2})*)(?::\d*)?(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*|\/(?:(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?|(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?(?:\?(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?(?:#(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?$/i;
-function validate966(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate999(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate966.evaluated;
+  const evaluated0 = validate999.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9712,16 +9712,16 @@ function validate966(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate966.errors = vErrors;
+  validate999.errors = vErrors;
   return errors === 0;
 }
-validate966.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkMarketDeclaration = validate1005;
-var schema257 = { type: "object", additionalProperties: false, properties: { benchmarkPlans: { type: "array", maxItems: 5000, if: { minItems: 5001 }, else: { items: { type: "object", additionalProperties: false, required: ["kind", "objectIds"], properties: { kind: { type: "string", enum: ["silver", "dental"] }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } }, objectIds: { type: "array", minItems: 1, maxItems: 5000, if: { minItems: 5001 }, else: { items: { $ref: "#/$defs/ObjectId" } } } } } } }, zipCodes: { type: "array", maxItems: 5000, if: { minItems: 5001 }, else: { items: { type: "object", additionalProperties: false, required: ["zipCode", "counties"], properties: { zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } } } } } }, crosswalk: { type: "array", maxItems: 20000, if: { minItems: 20001 }, else: { items: { type: "object", additionalProperties: false, required: ["from"], properties: { from: { type: "string", minLength: 1, maxLength: 64 }, to: { type: "string", minLength: 1, maxLength: 64 }, reason: { type: "integer", minimum: 0, maximum: 99 }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } }, zipCodes: { type: "array", minItems: 1, maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" } } } } } } } } };
-function validate1006(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate999.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkMarketDeclaration = validate1038;
+var schema258 = { type: "object", additionalProperties: false, properties: { benchmarkPlans: { type: "array", maxItems: 5000, if: { minItems: 5001 }, else: { items: { type: "object", additionalProperties: false, required: ["kind", "objectIds"], properties: { kind: { type: "string", enum: ["silver", "dental"] }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } }, objectIds: { type: "array", minItems: 1, maxItems: 5000, if: { minItems: 5001 }, else: { items: { $ref: "#/$defs/ObjectId" } } } } } } }, zipCodes: { type: "array", maxItems: 5000, if: { minItems: 5001 }, else: { items: { type: "object", additionalProperties: false, required: ["zipCode", "counties"], properties: { zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } } } } } }, crosswalk: { type: "array", maxItems: 20000, if: { minItems: 20001 }, else: { items: { type: "object", additionalProperties: false, required: ["from"], properties: { from: { type: "string", minLength: 1, maxLength: 64 }, to: { type: "string", minLength: 1, maxLength: 64 }, reason: { type: "integer", minimum: 0, maximum: 99 }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } }, zipCodes: { type: "array", minItems: 1, maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" } } } } } } } } };
+function validate1039(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1006.evaluated;
+  const evaluated0 = validate1039.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9813,7 +9813,7 @@ function validate1006(data, { instancePath = "", parentData, parentDataProperty,
                   errors++;
                 }
                 if (!(data2 === "silver" || data2 === "dental")) {
-                  const err6 = { instancePath: instancePath + "/benchmarkPlans/" + i0 + "/kind", schemaPath: "#/properties/benchmarkPlans/else/items/properties/kind/enum", keyword: "enum", params: { allowedValues: schema257.properties.benchmarkPlans.else.items.properties.kind.enum }, message: "must be equal to one of the allowed values" };
+                  const err6 = { instancePath: instancePath + "/benchmarkPlans/" + i0 + "/kind", schemaPath: "#/properties/benchmarkPlans/else/items/properties/kind/enum", keyword: "enum", params: { allowedValues: schema258.properties.benchmarkPlans.else.items.properties.kind.enum }, message: "must be equal to one of the allowed values" };
                   if (vErrors === null) {
                     vErrors = [err6];
                   } else {
@@ -10762,34 +10762,34 @@ function validate1006(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1006.errors = vErrors;
+  validate1039.errors = vErrors;
   return errors === 0;
 }
-validate1006.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1005(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1039.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1038(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1005.evaluated;
+  const evaluated0 = validate1038.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1006(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1006.errors : append(vErrors, validate1006.errors);
+  if (!validate1039(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1039.errors : append(vErrors, validate1039.errors);
     errors = vErrors.length;
   }
-  validate1005.errors = vErrors;
+  validate1038.errors = vErrors;
   return errors === 0;
 }
-validate1005.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkMergePatch = validate1008;
+validate1038.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkMergePatch = validate1041;
 var schema207 = { type: "object", additionalProperties: true, properties: { planType: { type: ["string", "null"] }, creationDate: { type: ["string", "null"] }, planName: { type: ["string", "null"] }, issuer: { type: ["string", "null"] }, planYear: { type: ["integer", "null"] }, validFrom: { type: ["string", "null"] }, validTo: { type: ["string", "null"] }, state: { type: ["string", "null"] }, market: { type: ["string", "null"] }, metalLevel: { type: ["string", "null"] }, documents: { type: ["object", "null"], additionalProperties: { type: ["string", "null"] } }, attributes: { type: ["object", "null"], additionalProperties: { type: ["string", "null"] } }, premiums: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } }, ehbShare: { type: ["number", "null"] }, offeredTo: { type: ["string", "null"] }, birthCost: { type: ["number", "null"] }, diabetesCost: { type: ["number", "null"] }, fractureCost: { type: ["number", "null"] }, planCostShares: { type: ["object", "null"], additionalProperties: true }, linkedPlanServices: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } }, benefits: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } } } };
-function validate1008(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1041(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1008.evaluated;
+  const evaluated0 = validate1041.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -11275,15 +11275,15 @@ function validate1008(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1008.errors = vErrors;
+  validate1041.errors = vErrors;
   return errors === 0;
 }
-validate1008.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkMetrics = validate1009;
-function validate1009(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1041.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkMetrics = validate1042;
+function validate1042(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1009.evaluated;
+  const evaluated0 = validate1042.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -11299,15 +11299,15 @@ function validate1009(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1009.errors = vErrors;
+  validate1042.errors = vErrors;
   return errors === 0;
 }
-validate1009.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkMonthlyPrice = validate1010;
-function validate1010(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1042.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkMonthlyPrice = validate1043;
+function validate1043(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1010.evaluated;
+  const evaluated0 = validate1043.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -11342,15 +11342,15 @@ function validate1010(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1010.errors = vErrors;
+  validate1043.errors = vErrors;
   return errors === 0;
 }
-validate1010.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkNextLink = validate967;
-function validate967(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1043.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkNextLink = validate1000;
+function validate1000(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate967.evaluated;
+  const evaluated0 = validate1000.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -11366,15 +11366,15 @@ function validate967(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate967.errors = vErrors;
+  validate1000.errors = vErrors;
   return errors === 0;
 }
-validate967.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkObjectId = validate1011;
-function validate1011(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1000.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkObjectId = validate1044;
+function validate1044(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1011.evaluated;
+  const evaluated0 = validate1044.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -11418,15 +11418,15 @@ function validate1011(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1011.errors = vErrors;
+  validate1044.errors = vErrors;
   return errors === 0;
 }
-validate1011.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkOrg = validate1012;
-function validate1012(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1044.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkOrg = validate1045;
+function validate1045(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1012.evaluated;
+  const evaluated0 = validate1045.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -11470,18 +11470,18 @@ function validate1012(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1012.errors = vErrors;
+  validate1045.errors = vErrors;
   return errors === 0;
 }
-validate1012.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkPipeline = validate1013;
-var schema350 = { type: "object", additionalProperties: false, required: ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], properties: { observedAt: { type: "string", format: "date-time" }, store: { type: "object", additionalProperties: false, properties: { id: { type: "string" }, refusal: { type: "string" } } }, generation: { type: "string" }, search: { $ref: "#/$defs/Backlog" }, history: { $ref: "#/$defs/Backlog" }, stream: { type: "object", additionalProperties: false, required: ["entries", "bytes", "limitBytes"], properties: { entries: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, oldestAt: { type: "string", format: "date-time" }, newestAt: { type: "string", format: "date-time" } } }, memory: { type: "object", additionalProperties: false, required: ["usedBytes", "warnings"], properties: { usedBytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, warnings: { type: "array", items: { type: "string" } } } }, durability: { type: "object", additionalProperties: false, required: ["evictionPolicy", "appendOnly", "warnings"], properties: { evictionPolicy: { type: "string" }, appendOnly: { type: "boolean" }, fsync: { type: "string" }, replicas: { type: "object", additionalProperties: false, required: ["required", "known"], properties: { required: { type: "integer", minimum: 0 }, known: { type: "integer", minimum: 0 } } }, warnings: { type: "array", items: { type: "string" } } } }, clock: { type: "object", additionalProperties: false, required: ["offsetSeconds", "warnings"], properties: { offsetSeconds: { type: "number" }, warnings: { type: "array", items: { type: "string" } } } }, settings: { type: "object", additionalProperties: false, required: ["warnings"], properties: { warnings: { type: "array", items: { type: "string" } } } }, rebuild: { type: "object", additionalProperties: false, required: ["rebuildId", "state", "plans", "rejected"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejected: { type: "integer", minimum: 0 } } }, relay: { type: "object", additionalProperties: false, properties: { waiting: { type: "integer", minimum: 0 }, oldestAt: { type: "string", format: "date-time" }, oldestAgeSeconds: { type: "number", minimum: 0 } } }, broker: { type: "object", additionalProperties: false, required: ["observedAt", "queues", "deadLetters"], properties: { observedAt: { type: "string", format: "date-time" }, queues: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "messages"], properties: { name: { type: "string" }, messages: { type: "integer", minimum: 0 } } } }, deadLetters: { type: "integer", minimum: 0 } } }, deadLetters: { type: "object", additionalProperties: false, required: ["stored", "bytes", "redriving"], properties: { stored: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, redriving: { type: "integer", minimum: 0 } } }, pauses: { type: "array", items: { type: "object", additionalProperties: false, required: ["process", "part", "reason", "since", "seenAt"], properties: { process: { type: "string" }, part: { type: "string" }, reason: { type: "string" }, since: { type: "string", format: "date-time" }, seenAt: { type: "string", format: "date-time" } } } }, historyLost: { type: "object", additionalProperties: false, required: ["foundAt", "before"], properties: { foundAt: { type: "string", format: "date-time" }, before: { type: "string", format: "date-time" } } }, drift: { type: "object", additionalProperties: false, required: ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], properties: { observedAt: { type: "string", format: "date-time" }, buckets: { type: "integer", minimum: 0 }, plans: { type: "integer", minimum: 0 }, documents: { type: "integer", minimum: 0 }, behind: { type: "integer", minimum: 0 }, repairs: { type: "integer", minimum: 0 } } } } };
-var schema354 = { type: "string", enum: ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
-var pattern118 = new RegExp("^[0-9]{1,16}$", "u");
-function validate1014(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1045.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkPipeline = validate1046;
+var schema457 = { type: "object", additionalProperties: false, required: ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], properties: { observedAt: { type: "string", format: "date-time" }, store: { type: "object", additionalProperties: false, properties: { id: { type: "string" }, refusal: { type: "string" } } }, generation: { type: "string" }, search: { $ref: "#/$defs/Backlog" }, history: { $ref: "#/$defs/Backlog" }, stream: { type: "object", additionalProperties: false, required: ["entries", "bytes", "limitBytes"], properties: { entries: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, oldestAt: { type: "string", format: "date-time" }, newestAt: { type: "string", format: "date-time" } } }, memory: { type: "object", additionalProperties: false, required: ["usedBytes", "warnings"], properties: { usedBytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, warnings: { type: "array", items: { type: "string" } } } }, durability: { type: "object", additionalProperties: false, required: ["evictionPolicy", "appendOnly", "warnings"], properties: { evictionPolicy: { type: "string" }, appendOnly: { type: "boolean" }, fsync: { type: "string" }, replicas: { type: "object", additionalProperties: false, required: ["required", "known"], properties: { required: { type: "integer", minimum: 0 }, known: { type: "integer", minimum: 0 } } }, warnings: { type: "array", items: { type: "string" } } } }, clock: { type: "object", additionalProperties: false, required: ["offsetSeconds", "warnings"], properties: { offsetSeconds: { type: "number" }, warnings: { type: "array", items: { type: "string" } } } }, settings: { type: "object", additionalProperties: false, required: ["warnings"], properties: { warnings: { type: "array", items: { type: "string" } } } }, rebuild: { type: "object", additionalProperties: false, required: ["rebuildId", "state", "plans", "rejected"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejected: { type: "integer", minimum: 0 } } }, relay: { type: "object", additionalProperties: false, properties: { waiting: { type: "integer", minimum: 0 }, oldestAt: { type: "string", format: "date-time" }, oldestAgeSeconds: { type: "number", minimum: 0 } } }, broker: { type: "object", additionalProperties: false, required: ["observedAt", "queues", "deadLetters"], properties: { observedAt: { type: "string", format: "date-time" }, queues: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "messages"], properties: { name: { type: "string" }, messages: { type: "integer", minimum: 0 } } } }, deadLetters: { type: "integer", minimum: 0 } } }, deadLetters: { type: "object", additionalProperties: false, required: ["stored", "bytes", "redriving"], properties: { stored: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, redriving: { type: "integer", minimum: 0 } } }, pauses: { type: "array", items: { type: "object", additionalProperties: false, required: ["process", "part", "reason", "since", "seenAt"], properties: { process: { type: "string" }, part: { type: "string" }, reason: { type: "string" }, since: { type: "string", format: "date-time" }, seenAt: { type: "string", format: "date-time" } } } }, historyLost: { type: "object", additionalProperties: false, required: ["foundAt", "before"], properties: { foundAt: { type: "string", format: "date-time" }, before: { type: "string", format: "date-time" } } }, drift: { type: "object", additionalProperties: false, required: ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], properties: { observedAt: { type: "string", format: "date-time" }, buckets: { type: "integer", minimum: 0 }, plans: { type: "integer", minimum: 0 }, documents: { type: "integer", minimum: 0 }, behind: { type: "integer", minimum: 0 }, repairs: { type: "integer", minimum: 0 } } } } };
+var schema461 = { type: "string", enum: ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
+var pattern136 = new RegExp("^[0-9]{1,16}$", "u");
+function validate1047(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1014.evaluated;
+  const evaluated0 = validate1047.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -11598,7 +11598,7 @@ function validate1014(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema350.properties, key0)) {
+      if (!func3.call(schema457.properties, key0)) {
         const err12 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["observedAt", "store", "generation", "search", "history", "stream", "memory", "durability", "clock", "settings", "rebuild", "relay", "broker", "deadLetters", "pauses", "historyLost", "drift"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err12];
@@ -12615,7 +12615,7 @@ function validate1014(data, { instancePath = "", parentData, parentDataProperty,
         if (data42.rebuildId !== undefined && func3.call(data42, "rebuildId")) {
           let data43 = data42.rebuildId;
           if (typeof data43 === "string") {
-            if (!pattern118.test(data43)) {
+            if (!pattern136.test(data43)) {
               const err104 = { instancePath: instancePath + "/rebuild/rebuildId", schemaPath: "#/$defs/RebuildId/pattern", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' };
               if (vErrors === null) {
                 vErrors = [err104];
@@ -12646,7 +12646,7 @@ function validate1014(data, { instancePath = "", parentData, parentDataProperty,
             errors++;
           }
           if (!(data44 === "wanted" || data44 === "filling" || data44 === "auditing" || data44 === "swapping" || data44 === "abandoning" || data44 === "ended")) {
-            const err107 = { instancePath: instancePath + "/rebuild/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema354.enum }, message: "must be equal to one of the allowed values" };
+            const err107 = { instancePath: instancePath + "/rebuild/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema461.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err107];
             } else {
@@ -13643,33 +13643,33 @@ function validate1014(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1014.errors = vErrors;
+  validate1047.errors = vErrors;
   return errors === 0;
 }
-validate1014.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1013(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1047.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1046(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1013.evaluated;
+  const evaluated0 = validate1046.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1014(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1014.errors : append(vErrors, validate1014.errors);
+  if (!validate1047(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1047.errors : append(vErrors, validate1047.errors);
     errors = vErrors.length;
   }
-  validate1013.errors = vErrors;
+  validate1046.errors = vErrors;
   return errors === 0;
 }
-validate1013.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkPlan = validate1016;
-function validate1017(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1046.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkPlan = validate1049;
+function validate1050(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1017.evaluated;
+  const evaluated0 = validate1050.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -14823,33 +14823,33 @@ function validate1017(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1017.errors = vErrors;
+  validate1050.errors = vErrors;
   return errors === 0;
 }
-validate1017.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1016(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1050.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1049(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1016.evaluated;
+  const evaluated0 = validate1049.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1017(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1017.errors : append(vErrors, validate1017.errors);
+  if (!validate1050(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1050.errors : append(vErrors, validate1050.errors);
     errors = vErrors.length;
   }
-  validate1016.errors = vErrors;
+  validate1049.errors = vErrors;
   return errors === 0;
 }
-validate1016.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkPlanMerge = validate1023;
-function validate1023(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1049.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkPlanMerge = validate1056;
+function validate1056(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1023.evaluated;
+  const evaluated0 = validate1056.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -14865,15 +14865,15 @@ function validate1023(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1023.errors = vErrors;
+  validate1056.errors = vErrors;
   return errors === 0;
 }
-validate1023.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkPlanObject = validate1024;
-function validate1025(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1056.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkPlanObject = validate1057;
+function validate1058(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1025.evaluated;
+  const evaluated0 = validate1058.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -14978,38 +14978,38 @@ function validate1025(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
   }
-  validate1025.errors = vErrors;
+  validate1058.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate1025.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate1024(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1058.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate1057(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1024.evaluated;
+  const evaluated0 = validate1057.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1025(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1025.errors : append(vErrors, validate1025.errors);
+  if (!validate1058(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1058.errors : append(vErrors, validate1058.errors);
     errors = vErrors.length;
   } else {
-    var props0 = validate1025.evaluated.props;
+    var props0 = validate1058.evaluated.props;
   }
-  validate1024.errors = vErrors;
+  validate1057.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate1024.evaluated = { dynamicProps: true, dynamicItems: false };
-var checkPlanPage = validate1032;
-var schema264 = { type: "object", additionalProperties: false, required: ["objectId", "_org", "planType", "creationDate", "revision", "etag"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, planType: { type: "string" }, creationDate: { $ref: "#/$defs/CalendarDate" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, planName: { type: "string" }, issuer: { type: "string" }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, state: { type: "string" }, metalLevel: { type: "string" }, deductible: { $ref: "#/$defs/Amount" }, outOfPocketLimit: { $ref: "#/$defs/Amount" }, serviceCopay: { $ref: "#/$defs/Amount" }, coinsurance: { $ref: "#/$defs/Coinsurance" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, premium: { $ref: "#/$defs/Amount" }, yearWithoutCare: { $ref: "#/$defs/Amount" }, yearWithDiabetes: { $ref: "#/$defs/Amount" }, yearAtMost: { $ref: "#/$defs/Amount" }, plan: { $ref: "#/$defs/Plan" }, highlights: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "string" } } } } };
-function validate136(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1057.evaluated = { dynamicProps: true, dynamicItems: false };
+var checkPlanPage = validate1065;
+var schema371 = { type: "object", additionalProperties: false, required: ["objectId", "_org", "planType", "creationDate", "revision", "etag"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, planType: { type: "string" }, creationDate: { $ref: "#/$defs/CalendarDate" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, planName: { type: "string" }, issuer: { type: "string" }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, state: { type: "string" }, metalLevel: { type: "string" }, deductible: { $ref: "#/$defs/Amount" }, outOfPocketLimit: { $ref: "#/$defs/Amount" }, serviceCopay: { $ref: "#/$defs/Amount" }, coinsurance: { $ref: "#/$defs/Coinsurance" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, premium: { $ref: "#/$defs/Amount" }, yearWithoutCare: { $ref: "#/$defs/Amount" }, yearWithDiabetes: { $ref: "#/$defs/Amount" }, yearAtMost: { $ref: "#/$defs/Amount" }, plan: { $ref: "#/$defs/Plan" }, highlights: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "string" } } } } };
+function validate169(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate136.evaluated;
+  const evaluated0 = validate169.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -15072,7 +15072,7 @@ function validate136(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema264.properties, key0)) {
+      if (!func3.call(schema371.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "_org", "planType", "creationDate", "revision", "etag", "planName", "issuer", "planYear", "state", "metalLevel", "deductible", "outOfPocketLimit", "serviceCopay", "coinsurance", "deductibleApplies", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost", "plan", "highlights"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -15709,14 +15709,14 @@ function validate136(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate136.errors = vErrors;
+  validate169.errors = vErrors;
   return errors === 0;
 }
-validate136.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1033(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate169.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1066(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1033.evaluated;
+  const evaluated0 = validate1066.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -15774,8 +15774,8 @@ function validate1033(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate136(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate136.errors : append(vErrors, validate136.errors);
+            if (!validate169(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate169.errors : append(vErrors, validate169.errors);
               errors = vErrors.length;
             }
           }
@@ -16791,33 +16791,33 @@ function validate1033(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1033.errors = vErrors;
+  validate1066.errors = vErrors;
   return errors === 0;
 }
-validate1033.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1032(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1066.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1065(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1032.evaluated;
+  const evaluated0 = validate1065.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1033(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1033.errors : append(vErrors, validate1033.errors);
+  if (!validate1066(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1066.errors : append(vErrors, validate1066.errors);
     errors = vErrors.length;
   }
-  validate1032.errors = vErrors;
+  validate1065.errors = vErrors;
   return errors === 0;
 }
-validate1032.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkPosition = validate1036;
-function validate1036(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1065.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkPosition = validate1069;
+function validate1069(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1036.evaluated;
+  const evaluated0 = validate1069.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -16843,15 +16843,15 @@ function validate1036(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1036.errors = vErrors;
+  validate1069.errors = vErrors;
   return errors === 0;
 }
-validate1036.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkPrefer = validate968;
-function validate968(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1069.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkPrefer = validate1001;
+function validate1001(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate968.evaluated;
+  const evaluated0 = validate1001.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -16877,11 +16877,11 @@ function validate968(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate968.errors = vErrors;
+  validate1001.errors = vErrors;
   return errors === 0;
 }
-validate968.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkProblem = validate1037;
+validate1001.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkProblem = validate1070;
 var formats0 = require_formats().fullFormats.uri;
 function validate97(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -16998,10 +16998,10 @@ function validate97(data, { instancePath = "", parentData, parentDataProperty, r
   return errors === 0;
 }
 validate97.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1038(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1071(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1038.evaluated;
+  const evaluated0 = validate1071.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -17174,18 +17174,3565 @@ function validate1038(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
     }
-    if (data.errors !== undefined && func3.call(data, "errors")) {
-      let data6 = data.errors;
+    if (data.counties !== undefined && func3.call(data, "counties")) {
+      let data6 = data.counties;
       if (Array.isArray(data6)) {
         const len0 = data6.length;
         for (let i0 = 0;i0 < len0; i0++) {
-          if (!validate97(data6[i0], { instancePath: instancePath + "/errors/" + i0, parentData: data6, parentDataProperty: i0, rootData, dynamicAnchors })) {
+          let data7 = data6[i0];
+          if (data7 && typeof data7 == "object" && !Array.isArray(data7)) {
+            if (data7.county === undefined || !func3.call(data7, "county")) {
+              const err16 = { instancePath: instancePath + "/counties/" + i0, schemaPath: "#/properties/counties/items/required", keyword: "required", params: { missingProperty: "county" }, message: "must have required property '" + "county" + "'" };
+              if (vErrors === null) {
+                vErrors = [err16];
+              } else {
+                vErrors.push(err16);
+              }
+              errors++;
+            }
+            if (data7.name === undefined || !func3.call(data7, "name")) {
+              const err17 = { instancePath: instancePath + "/counties/" + i0, schemaPath: "#/properties/counties/items/required", keyword: "required", params: { missingProperty: "name" }, message: "must have required property '" + "name" + "'" };
+              if (vErrors === null) {
+                vErrors = [err17];
+              } else {
+                vErrors.push(err17);
+              }
+              errors++;
+            }
+            if (data7.state === undefined || !func3.call(data7, "state")) {
+              const err18 = { instancePath: instancePath + "/counties/" + i0, schemaPath: "#/properties/counties/items/required", keyword: "required", params: { missingProperty: "state" }, message: "must have required property '" + "state" + "'" };
+              if (vErrors === null) {
+                vErrors = [err18];
+              } else {
+                vErrors.push(err18);
+              }
+              errors++;
+            }
+            if (data7.county !== undefined && func3.call(data7, "county")) {
+              let data8 = data7.county;
+              if (typeof data8 === "string") {
+                if (data8.length > 5 && func0(data8) > 5) {
+                  const err19 = { instancePath: instancePath + "/counties/" + i0 + "/county", schemaPath: "#/$defs/County/maxLength", keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" };
+                  if (vErrors === null) {
+                    vErrors = [err19];
+                  } else {
+                    vErrors.push(err19);
+                  }
+                  errors++;
+                }
+                if (data8.length < 10 && func0(data8) < 5) {
+                  const err20 = { instancePath: instancePath + "/counties/" + i0 + "/county", schemaPath: "#/$defs/County/minLength", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" };
+                  if (vErrors === null) {
+                    vErrors = [err20];
+                  } else {
+                    vErrors.push(err20);
+                  }
+                  errors++;
+                }
+                if (!pattern29.test(data8)) {
+                  const err21 = { instancePath: instancePath + "/counties/" + i0 + "/county", schemaPath: "#/$defs/County/pattern", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' };
+                  if (vErrors === null) {
+                    vErrors = [err21];
+                  } else {
+                    vErrors.push(err21);
+                  }
+                  errors++;
+                }
+              } else {
+                const err22 = { instancePath: instancePath + "/counties/" + i0 + "/county", schemaPath: "#/$defs/County/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err22];
+                } else {
+                  vErrors.push(err22);
+                }
+                errors++;
+              }
+            }
+            if (data7.name !== undefined && func3.call(data7, "name")) {
+              if (typeof data7.name !== "string") {
+                const err23 = { instancePath: instancePath + "/counties/" + i0 + "/name", schemaPath: "#/properties/counties/items/properties/name/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err23];
+                } else {
+                  vErrors.push(err23);
+                }
+                errors++;
+              }
+            }
+            if (data7.state !== undefined && func3.call(data7, "state")) {
+              if (typeof data7.state !== "string") {
+                const err24 = { instancePath: instancePath + "/counties/" + i0 + "/state", schemaPath: "#/properties/counties/items/properties/state/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err24];
+                } else {
+                  vErrors.push(err24);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err25 = { instancePath: instancePath + "/counties/" + i0, schemaPath: "#/properties/counties/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            if (vErrors === null) {
+              vErrors = [err25];
+            } else {
+              vErrors.push(err25);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err26 = { instancePath: instancePath + "/counties", schemaPath: "#/properties/counties/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err26];
+        } else {
+          vErrors.push(err26);
+        }
+        errors++;
+      }
+    }
+    if (data.errors !== undefined && func3.call(data, "errors")) {
+      let data11 = data.errors;
+      if (Array.isArray(data11)) {
+        const len1 = data11.length;
+        for (let i1 = 0;i1 < len1; i1++) {
+          if (!validate97(data11[i1], { instancePath: instancePath + "/errors/" + i1, parentData: data11, parentDataProperty: i1, rootData, dynamicAnchors })) {
             vErrors = vErrors === null ? validate97.errors : append(vErrors, validate97.errors);
             errors = vErrors.length;
           }
         }
       } else {
-        const err16 = { instancePath: instancePath + "/errors", schemaPath: "#/properties/errors/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err27 = { instancePath: instancePath + "/errors", schemaPath: "#/properties/errors/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err27];
+        } else {
+          vErrors.push(err27);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err28 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    if (vErrors === null) {
+      vErrors = [err28];
+    } else {
+      vErrors.push(err28);
+    }
+    errors++;
+  }
+  validate1071.errors = vErrors;
+  return errors === 0;
+}
+validate1071.evaluated = { props: { type: true, title: true, status: true, detail: true, instance: true, owner: true, counties: true, errors: true }, dynamicProps: false, dynamicItems: false };
+function validate1070(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const evaluated0 = validate1070.evaluated;
+  if (evaluated0.dynamicProps) {
+    evaluated0.props = undefined;
+  }
+  if (evaluated0.dynamicItems) {
+    evaluated0.items = undefined;
+  }
+  if (!validate1071(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1071.errors : append(vErrors, validate1071.errors);
+    errors = vErrors.length;
+  }
+  validate1070.errors = vErrors;
+  return errors === 0;
+}
+validate1070.evaluated = { props: { type: true, title: true, status: true, detail: true, instance: true, owner: true, counties: true, errors: true }, dynamicProps: false, dynamicItems: false };
+var checkQuote = validate1074;
+var schema300 = { type: "object", additionalProperties: false, required: ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], properties: { planYear: { type: "integer" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, state: { type: "string" }, needsZipCode: { type: "boolean" }, subsidy: { $ref: "#/$defs/Subsidy" }, people: { type: "array", items: { type: "object", additionalProperties: false, required: ["program", "isQuoted"], properties: { program: { $ref: "#/$defs/Program" }, isQuoted: { type: "boolean" } } } }, familyTier: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/QuoteItem" } }, total: { type: "integer" }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, leftOutTotal: { type: "integer" }, facets: { type: "object", additionalProperties: false, required: ["metalLevel", "planType", "issuer", "features"], properties: { metalLevel: { $ref: "#/$defs/FacetValues" }, planType: { $ref: "#/$defs/FacetValues" }, issuer: { $ref: "#/$defs/FacetValues" }, features: { $ref: "#/$defs/FacetValues" } } }, careYears: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "label", "care"], properties: { name: { type: "string" }, label: { type: "string" }, care: { type: "array", items: { $ref: "#/$defs/Care" } } } } }, defaultPrices: { type: "array", items: { type: "object", additionalProperties: false, required: ["service", "name", "price"], properties: { service: { type: "string" }, name: { type: "string" }, price: { $ref: "#/$defs/Dollars" } } } }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
+var schema269 = { type: "string", enum: ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
+var schema302 = { type: "object", additionalProperties: false, required: ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], properties: { status: { type: "string", enum: ["estimated", "income-too-low", "income-too-high", "other-program", "unknown-year", "unknown-state", "no-benchmark"] }, reason: { type: "string", enum: ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] }, detail: { type: "string" }, credit: { $ref: "#/$defs/Dollars" }, benchmark: { $ref: "#/$defs/Dollars" }, benchmarkPlan: { type: "string" }, silverPlanCount: { type: "integer" }, issuerCount: { type: "integer" }, povertyLine: { $ref: "#/$defs/Dollars" }, povertyPercent: { type: "integer" }, applicablePercentage: { type: "number" }, yearlyContribution: { $ref: "#/$defs/Dollars" }, monthlyContribution: { $ref: "#/$defs/Dollars" }, silverVariant: { type: "string" }, silverVariantLabel: { type: "string" }, steps: { type: "array", items: { type: "object", additionalProperties: false, required: ["text", "source"], properties: { text: { type: "string" }, source: { type: "string" } } } } } };
+function validate155(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const evaluated0 = validate155.evaluated;
+  if (evaluated0.dynamicProps) {
+    evaluated0.props = undefined;
+  }
+  if (evaluated0.dynamicItems) {
+    evaluated0.items = undefined;
+  }
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.status === undefined || !func3.call(data, "status")) {
+      const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "status" }, message: "must have required property '" + "status" + "'" };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    if (data.detail === undefined || !func3.call(data, "detail")) {
+      const err1 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "detail" }, message: "must have required property '" + "detail" + "'" };
+      if (vErrors === null) {
+        vErrors = [err1];
+      } else {
+        vErrors.push(err1);
+      }
+      errors++;
+    }
+    if (data.silverVariant === undefined || !func3.call(data, "silverVariant")) {
+      const err2 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "silverVariant" }, message: "must have required property '" + "silverVariant" + "'" };
+      if (vErrors === null) {
+        vErrors = [err2];
+      } else {
+        vErrors.push(err2);
+      }
+      errors++;
+    }
+    if (data.silverVariantLabel === undefined || !func3.call(data, "silverVariantLabel")) {
+      const err3 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "silverVariantLabel" }, message: "must have required property '" + "silverVariantLabel" + "'" };
+      if (vErrors === null) {
+        vErrors = [err3];
+      } else {
+        vErrors.push(err3);
+      }
+      errors++;
+    }
+    if (data.steps === undefined || !func3.call(data, "steps")) {
+      const err4 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "steps" }, message: "must have required property '" + "steps" + "'" };
+      if (vErrors === null) {
+        vErrors = [err4];
+      } else {
+        vErrors.push(err4);
+      }
+      errors++;
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!func3.call(schema302.properties, key0)) {
+        const err5 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["status", "reason", "detail", "credit", "benchmark", "benchmarkPlan", "silverPlanCount", "issuerCount", "povertyLine", "povertyPercent", "applicablePercentage", "yearlyContribution", "monthlyContribution", "silverVariant", "silverVariantLabel", "steps"] }, message: "must NOT have additional properties" };
+        if (vErrors === null) {
+          vErrors = [err5];
+        } else {
+          vErrors.push(err5);
+        }
+        errors++;
+      }
+    }
+    if (data.status !== undefined && func3.call(data, "status")) {
+      let data0 = data.status;
+      if (typeof data0 !== "string") {
+        const err6 = { instancePath: instancePath + "/status", schemaPath: "#/properties/status/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err6];
+        } else {
+          vErrors.push(err6);
+        }
+        errors++;
+      }
+      if (!(data0 === "estimated" || data0 === "income-too-low" || data0 === "income-too-high" || data0 === "other-program" || data0 === "unknown-year" || data0 === "unknown-state" || data0 === "no-benchmark")) {
+        const err7 = { instancePath: instancePath + "/status", schemaPath: "#/properties/status/enum", keyword: "enum", params: { allowedValues: schema302.properties.status.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err7];
+        } else {
+          vErrors.push(err7);
+        }
+        errors++;
+      }
+    }
+    if (data.reason !== undefined && func3.call(data, "reason")) {
+      let data1 = data.reason;
+      if (typeof data1 !== "string") {
+        const err8 = { instancePath: instancePath + "/reason", schemaPath: "#/properties/reason/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err8];
+        } else {
+          vErrors.push(err8);
+        }
+        errors++;
+      }
+      if (!(data1 === "undeclared-market" || data1 === "missing-plan" || data1 === "no-silver-plan" || data1 === "no-dental-plan" || data1 === "needs-zip-code" || data1 === "unknown-rate" || data1 === "unknown-ehb-share" || data1 === "unknown-child-dental")) {
+        const err9 = { instancePath: instancePath + "/reason", schemaPath: "#/properties/reason/enum", keyword: "enum", params: { allowedValues: schema302.properties.reason.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err9];
+        } else {
+          vErrors.push(err9);
+        }
+        errors++;
+      }
+    }
+    if (data.detail !== undefined && func3.call(data, "detail")) {
+      if (typeof data.detail !== "string") {
+        const err10 = { instancePath: instancePath + "/detail", schemaPath: "#/properties/detail/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err10];
+        } else {
+          vErrors.push(err10);
+        }
+        errors++;
+      }
+    }
+    if (data.credit !== undefined && func3.call(data, "credit")) {
+      let data3 = data.credit;
+      if (typeof data3 == "number" && isFinite(data3)) {
+        if (data3 < 0 || isNaN(data3)) {
+          const err11 = { instancePath: instancePath + "/credit", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err11];
+          } else {
+            vErrors.push(err11);
+          }
+          errors++;
+        }
+      } else {
+        const err12 = { instancePath: instancePath + "/credit", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err12];
+        } else {
+          vErrors.push(err12);
+        }
+        errors++;
+      }
+    }
+    if (data.benchmark !== undefined && func3.call(data, "benchmark")) {
+      let data4 = data.benchmark;
+      if (typeof data4 == "number" && isFinite(data4)) {
+        if (data4 < 0 || isNaN(data4)) {
+          const err13 = { instancePath: instancePath + "/benchmark", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err13];
+          } else {
+            vErrors.push(err13);
+          }
+          errors++;
+        }
+      } else {
+        const err14 = { instancePath: instancePath + "/benchmark", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err14];
+        } else {
+          vErrors.push(err14);
+        }
+        errors++;
+      }
+    }
+    if (data.benchmarkPlan !== undefined && func3.call(data, "benchmarkPlan")) {
+      if (typeof data.benchmarkPlan !== "string") {
+        const err15 = { instancePath: instancePath + "/benchmarkPlan", schemaPath: "#/properties/benchmarkPlan/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err15];
+        } else {
+          vErrors.push(err15);
+        }
+        errors++;
+      }
+    }
+    if (data.silverPlanCount !== undefined && func3.call(data, "silverPlanCount")) {
+      let data6 = data.silverPlanCount;
+      if (!(typeof data6 == "number" && (!(data6 % 1) && !isNaN(data6)) && isFinite(data6))) {
+        const err16 = { instancePath: instancePath + "/silverPlanCount", schemaPath: "#/properties/silverPlanCount/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err16];
+        } else {
+          vErrors.push(err16);
+        }
+        errors++;
+      }
+    }
+    if (data.issuerCount !== undefined && func3.call(data, "issuerCount")) {
+      let data7 = data.issuerCount;
+      if (!(typeof data7 == "number" && (!(data7 % 1) && !isNaN(data7)) && isFinite(data7))) {
+        const err17 = { instancePath: instancePath + "/issuerCount", schemaPath: "#/properties/issuerCount/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err17];
+        } else {
+          vErrors.push(err17);
+        }
+        errors++;
+      }
+    }
+    if (data.povertyLine !== undefined && func3.call(data, "povertyLine")) {
+      let data8 = data.povertyLine;
+      if (typeof data8 == "number" && isFinite(data8)) {
+        if (data8 < 0 || isNaN(data8)) {
+          const err18 = { instancePath: instancePath + "/povertyLine", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err18];
+          } else {
+            vErrors.push(err18);
+          }
+          errors++;
+        }
+      } else {
+        const err19 = { instancePath: instancePath + "/povertyLine", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err19];
+        } else {
+          vErrors.push(err19);
+        }
+        errors++;
+      }
+    }
+    if (data.povertyPercent !== undefined && func3.call(data, "povertyPercent")) {
+      let data9 = data.povertyPercent;
+      if (!(typeof data9 == "number" && (!(data9 % 1) && !isNaN(data9)) && isFinite(data9))) {
+        const err20 = { instancePath: instancePath + "/povertyPercent", schemaPath: "#/properties/povertyPercent/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err20];
+        } else {
+          vErrors.push(err20);
+        }
+        errors++;
+      }
+    }
+    if (data.applicablePercentage !== undefined && func3.call(data, "applicablePercentage")) {
+      let data10 = data.applicablePercentage;
+      if (!(typeof data10 == "number" && isFinite(data10))) {
+        const err21 = { instancePath: instancePath + "/applicablePercentage", schemaPath: "#/properties/applicablePercentage/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err21];
+        } else {
+          vErrors.push(err21);
+        }
+        errors++;
+      }
+    }
+    if (data.yearlyContribution !== undefined && func3.call(data, "yearlyContribution")) {
+      let data11 = data.yearlyContribution;
+      if (typeof data11 == "number" && isFinite(data11)) {
+        if (data11 < 0 || isNaN(data11)) {
+          const err22 = { instancePath: instancePath + "/yearlyContribution", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err22];
+          } else {
+            vErrors.push(err22);
+          }
+          errors++;
+        }
+      } else {
+        const err23 = { instancePath: instancePath + "/yearlyContribution", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err23];
+        } else {
+          vErrors.push(err23);
+        }
+        errors++;
+      }
+    }
+    if (data.monthlyContribution !== undefined && func3.call(data, "monthlyContribution")) {
+      let data12 = data.monthlyContribution;
+      if (typeof data12 == "number" && isFinite(data12)) {
+        if (data12 < 0 || isNaN(data12)) {
+          const err24 = { instancePath: instancePath + "/monthlyContribution", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err24];
+          } else {
+            vErrors.push(err24);
+          }
+          errors++;
+        }
+      } else {
+        const err25 = { instancePath: instancePath + "/monthlyContribution", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err25];
+        } else {
+          vErrors.push(err25);
+        }
+        errors++;
+      }
+    }
+    if (data.silverVariant !== undefined && func3.call(data, "silverVariant")) {
+      if (typeof data.silverVariant !== "string") {
+        const err26 = { instancePath: instancePath + "/silverVariant", schemaPath: "#/properties/silverVariant/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err26];
+        } else {
+          vErrors.push(err26);
+        }
+        errors++;
+      }
+    }
+    if (data.silverVariantLabel !== undefined && func3.call(data, "silverVariantLabel")) {
+      if (typeof data.silverVariantLabel !== "string") {
+        const err27 = { instancePath: instancePath + "/silverVariantLabel", schemaPath: "#/properties/silverVariantLabel/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err27];
+        } else {
+          vErrors.push(err27);
+        }
+        errors++;
+      }
+    }
+    if (data.steps !== undefined && func3.call(data, "steps")) {
+      let data15 = data.steps;
+      if (Array.isArray(data15)) {
+        const len0 = data15.length;
+        for (let i0 = 0;i0 < len0; i0++) {
+          let data16 = data15[i0];
+          if (data16 && typeof data16 == "object" && !Array.isArray(data16)) {
+            if (data16.text === undefined || !func3.call(data16, "text")) {
+              const err28 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/required", keyword: "required", params: { missingProperty: "text" }, message: "must have required property '" + "text" + "'" };
+              if (vErrors === null) {
+                vErrors = [err28];
+              } else {
+                vErrors.push(err28);
+              }
+              errors++;
+            }
+            if (data16.source === undefined || !func3.call(data16, "source")) {
+              const err29 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/required", keyword: "required", params: { missingProperty: "source" }, message: "must have required property '" + "source" + "'" };
+              if (vErrors === null) {
+                vErrors = [err29];
+              } else {
+                vErrors.push(err29);
+              }
+              errors++;
+            }
+            for (const key1 of Object.keys(data16)) {
+              if (!(key1 === "text" || key1 === "source")) {
+                const err30 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["text", "source"] }, message: "must NOT have additional properties" };
+                if (vErrors === null) {
+                  vErrors = [err30];
+                } else {
+                  vErrors.push(err30);
+                }
+                errors++;
+              }
+            }
+            if (data16.text !== undefined && func3.call(data16, "text")) {
+              if (typeof data16.text !== "string") {
+                const err31 = { instancePath: instancePath + "/steps/" + i0 + "/text", schemaPath: "#/properties/steps/items/properties/text/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err31];
+                } else {
+                  vErrors.push(err31);
+                }
+                errors++;
+              }
+            }
+            if (data16.source !== undefined && func3.call(data16, "source")) {
+              if (typeof data16.source !== "string") {
+                const err32 = { instancePath: instancePath + "/steps/" + i0 + "/source", schemaPath: "#/properties/steps/items/properties/source/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err32];
+                } else {
+                  vErrors.push(err32);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err33 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            if (vErrors === null) {
+              vErrors = [err33];
+            } else {
+              vErrors.push(err33);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err34 = { instancePath: instancePath + "/steps", schemaPath: "#/properties/steps/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err34];
+        } else {
+          vErrors.push(err34);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err35 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    if (vErrors === null) {
+      vErrors = [err35];
+    } else {
+      vErrors.push(err35);
+    }
+    errors++;
+  }
+  validate155.errors = vErrors;
+  return errors === 0;
+}
+validate155.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema309 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "credit", "netPremium", "isStandardized", "hasAdultDental"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, variant: { type: "string" }, variantLabel: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, careCost: { $ref: "#/$defs/Dollars" }, careCostParts: { type: "object", additionalProperties: false, required: ["deductible", "copay", "coinsurance", "notCovered"], properties: { deductible: { $ref: "#/$defs/Dollars" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { $ref: "#/$defs/Dollars" }, notCovered: { $ref: "#/$defs/Dollars" } } }, yearlyCost: { $ref: "#/$defs/Dollars" }, worstCase: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, deductiblePerPerson: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, drugDeductiblePerPerson: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, outOfPocketLimitPerPerson: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, needsReferral: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, services: { type: "array", items: { type: "object", additionalProperties: false, required: ["service"], properties: { service: { type: "string" }, covered: { type: "boolean" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { type: "number" }, per: { $ref: "#/$defs/Per" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, text: { type: "string" }, limit: { type: "object", additionalProperties: false, required: ["quantity", "unit", "period"], properties: { quantity: { type: "number" }, unit: { type: "string" }, period: { type: "string" } } }, freeVisits: { type: "integer" }, copayVisits: { type: "integer" }, maxCopayDays: { type: "integer" }, maxCoinsurance: { $ref: "#/$defs/Dollars" }, isExcludedFromOutOfPocketLimit: { type: "boolean" } } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
+function validate157(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const evaluated0 = validate157.evaluated;
+  if (evaluated0.dynamicProps) {
+    evaluated0.props = undefined;
+  }
+  if (evaluated0.dynamicItems) {
+    evaluated0.items = undefined;
+  }
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.objectId === undefined || !func3.call(data, "objectId")) {
+      const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    if (data.planType === undefined || !func3.call(data, "planType")) {
+      const err1 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "planType" }, message: "must have required property '" + "planType" + "'" };
+      if (vErrors === null) {
+        vErrors = [err1];
+      } else {
+        vErrors.push(err1);
+      }
+      errors++;
+    }
+    if (data.premium === undefined || !func3.call(data, "premium")) {
+      const err2 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "premium" }, message: "must have required property '" + "premium" + "'" };
+      if (vErrors === null) {
+        vErrors = [err2];
+      } else {
+        vErrors.push(err2);
+      }
+      errors++;
+    }
+    if (data.credit === undefined || !func3.call(data, "credit")) {
+      const err3 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "credit" }, message: "must have required property '" + "credit" + "'" };
+      if (vErrors === null) {
+        vErrors = [err3];
+      } else {
+        vErrors.push(err3);
+      }
+      errors++;
+    }
+    if (data.netPremium === undefined || !func3.call(data, "netPremium")) {
+      const err4 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "netPremium" }, message: "must have required property '" + "netPremium" + "'" };
+      if (vErrors === null) {
+        vErrors = [err4];
+      } else {
+        vErrors.push(err4);
+      }
+      errors++;
+    }
+    if (data.isStandardized === undefined || !func3.call(data, "isStandardized")) {
+      const err5 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "isStandardized" }, message: "must have required property '" + "isStandardized" + "'" };
+      if (vErrors === null) {
+        vErrors = [err5];
+      } else {
+        vErrors.push(err5);
+      }
+      errors++;
+    }
+    if (data.hasAdultDental === undefined || !func3.call(data, "hasAdultDental")) {
+      const err6 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "hasAdultDental" }, message: "must have required property '" + "hasAdultDental" + "'" };
+      if (vErrors === null) {
+        vErrors = [err6];
+      } else {
+        vErrors.push(err6);
+      }
+      errors++;
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!func3.call(schema309.properties, key0)) {
+        const err7 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "planName", "issuer", "metalLevel", "planType", "variant", "variantLabel", "premium", "credit", "netPremium", "careCost", "careCostParts", "yearlyCost", "worstCase", "deductible", "deductiblePerPerson", "drugDeductible", "drugDeductiblePerPerson", "outOfPocketLimit", "outOfPocketLimitPerPerson", "isHsaEligible", "isStandardized", "needsReferral", "hasChildDental", "hasAdultDental", "documents", "services", "notes"] }, message: "must NOT have additional properties" };
+        if (vErrors === null) {
+          vErrors = [err7];
+        } else {
+          vErrors.push(err7);
+        }
+        errors++;
+      }
+    }
+    if (data.objectId !== undefined && func3.call(data, "objectId")) {
+      if (typeof data.objectId !== "string") {
+        const err8 = { instancePath: instancePath + "/objectId", schemaPath: "#/properties/objectId/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err8];
+        } else {
+          vErrors.push(err8);
+        }
+        errors++;
+      }
+    }
+    if (data.planName !== undefined && func3.call(data, "planName")) {
+      if (typeof data.planName !== "string") {
+        const err9 = { instancePath: instancePath + "/planName", schemaPath: "#/properties/planName/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err9];
+        } else {
+          vErrors.push(err9);
+        }
+        errors++;
+      }
+    }
+    if (data.issuer !== undefined && func3.call(data, "issuer")) {
+      if (typeof data.issuer !== "string") {
+        const err10 = { instancePath: instancePath + "/issuer", schemaPath: "#/properties/issuer/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err10];
+        } else {
+          vErrors.push(err10);
+        }
+        errors++;
+      }
+    }
+    if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
+      if (typeof data.metalLevel !== "string") {
+        const err11 = { instancePath: instancePath + "/metalLevel", schemaPath: "#/properties/metalLevel/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err11];
+        } else {
+          vErrors.push(err11);
+        }
+        errors++;
+      }
+    }
+    if (data.planType !== undefined && func3.call(data, "planType")) {
+      if (typeof data.planType !== "string") {
+        const err12 = { instancePath: instancePath + "/planType", schemaPath: "#/properties/planType/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err12];
+        } else {
+          vErrors.push(err12);
+        }
+        errors++;
+      }
+    }
+    if (data.variant !== undefined && func3.call(data, "variant")) {
+      if (typeof data.variant !== "string") {
+        const err13 = { instancePath: instancePath + "/variant", schemaPath: "#/properties/variant/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err13];
+        } else {
+          vErrors.push(err13);
+        }
+        errors++;
+      }
+    }
+    if (data.variantLabel !== undefined && func3.call(data, "variantLabel")) {
+      if (typeof data.variantLabel !== "string") {
+        const err14 = { instancePath: instancePath + "/variantLabel", schemaPath: "#/properties/variantLabel/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err14];
+        } else {
+          vErrors.push(err14);
+        }
+        errors++;
+      }
+    }
+    if (data.premium !== undefined && func3.call(data, "premium")) {
+      let data7 = data.premium;
+      if (typeof data7 == "number" && isFinite(data7)) {
+        if (data7 < 0 || isNaN(data7)) {
+          const err15 = { instancePath: instancePath + "/premium", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err15];
+          } else {
+            vErrors.push(err15);
+          }
+          errors++;
+        }
+      } else {
+        const err16 = { instancePath: instancePath + "/premium", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err16];
+        } else {
+          vErrors.push(err16);
+        }
+        errors++;
+      }
+    }
+    if (data.credit !== undefined && func3.call(data, "credit")) {
+      let data8 = data.credit;
+      if (typeof data8 == "number" && isFinite(data8)) {
+        if (data8 < 0 || isNaN(data8)) {
+          const err17 = { instancePath: instancePath + "/credit", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err17];
+          } else {
+            vErrors.push(err17);
+          }
+          errors++;
+        }
+      } else {
+        const err18 = { instancePath: instancePath + "/credit", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err18];
+        } else {
+          vErrors.push(err18);
+        }
+        errors++;
+      }
+    }
+    if (data.netPremium !== undefined && func3.call(data, "netPremium")) {
+      let data9 = data.netPremium;
+      if (typeof data9 == "number" && isFinite(data9)) {
+        if (data9 < 0 || isNaN(data9)) {
+          const err19 = { instancePath: instancePath + "/netPremium", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err19];
+          } else {
+            vErrors.push(err19);
+          }
+          errors++;
+        }
+      } else {
+        const err20 = { instancePath: instancePath + "/netPremium", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err20];
+        } else {
+          vErrors.push(err20);
+        }
+        errors++;
+      }
+    }
+    if (data.careCost !== undefined && func3.call(data, "careCost")) {
+      let data10 = data.careCost;
+      if (typeof data10 == "number" && isFinite(data10)) {
+        if (data10 < 0 || isNaN(data10)) {
+          const err21 = { instancePath: instancePath + "/careCost", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err21];
+          } else {
+            vErrors.push(err21);
+          }
+          errors++;
+        }
+      } else {
+        const err22 = { instancePath: instancePath + "/careCost", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err22];
+        } else {
+          vErrors.push(err22);
+        }
+        errors++;
+      }
+    }
+    if (data.careCostParts !== undefined && func3.call(data, "careCostParts")) {
+      let data11 = data.careCostParts;
+      if (data11 && typeof data11 == "object" && !Array.isArray(data11)) {
+        if (data11.deductible === undefined || !func3.call(data11, "deductible")) {
+          const err23 = { instancePath: instancePath + "/careCostParts", schemaPath: "#/properties/careCostParts/required", keyword: "required", params: { missingProperty: "deductible" }, message: "must have required property '" + "deductible" + "'" };
+          if (vErrors === null) {
+            vErrors = [err23];
+          } else {
+            vErrors.push(err23);
+          }
+          errors++;
+        }
+        if (data11.copay === undefined || !func3.call(data11, "copay")) {
+          const err24 = { instancePath: instancePath + "/careCostParts", schemaPath: "#/properties/careCostParts/required", keyword: "required", params: { missingProperty: "copay" }, message: "must have required property '" + "copay" + "'" };
+          if (vErrors === null) {
+            vErrors = [err24];
+          } else {
+            vErrors.push(err24);
+          }
+          errors++;
+        }
+        if (data11.coinsurance === undefined || !func3.call(data11, "coinsurance")) {
+          const err25 = { instancePath: instancePath + "/careCostParts", schemaPath: "#/properties/careCostParts/required", keyword: "required", params: { missingProperty: "coinsurance" }, message: "must have required property '" + "coinsurance" + "'" };
+          if (vErrors === null) {
+            vErrors = [err25];
+          } else {
+            vErrors.push(err25);
+          }
+          errors++;
+        }
+        if (data11.notCovered === undefined || !func3.call(data11, "notCovered")) {
+          const err26 = { instancePath: instancePath + "/careCostParts", schemaPath: "#/properties/careCostParts/required", keyword: "required", params: { missingProperty: "notCovered" }, message: "must have required property '" + "notCovered" + "'" };
+          if (vErrors === null) {
+            vErrors = [err26];
+          } else {
+            vErrors.push(err26);
+          }
+          errors++;
+        }
+        for (const key1 of Object.keys(data11)) {
+          if (!(key1 === "deductible" || key1 === "copay" || key1 === "coinsurance" || key1 === "notCovered")) {
+            const err27 = { instancePath: instancePath + "/careCostParts", schemaPath: "#/properties/careCostParts/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["deductible", "copay", "coinsurance", "notCovered"] }, message: "must NOT have additional properties" };
+            if (vErrors === null) {
+              vErrors = [err27];
+            } else {
+              vErrors.push(err27);
+            }
+            errors++;
+          }
+        }
+        if (data11.deductible !== undefined && func3.call(data11, "deductible")) {
+          let data12 = data11.deductible;
+          if (typeof data12 == "number" && isFinite(data12)) {
+            if (data12 < 0 || isNaN(data12)) {
+              const err28 = { instancePath: instancePath + "/careCostParts/deductible", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+              if (vErrors === null) {
+                vErrors = [err28];
+              } else {
+                vErrors.push(err28);
+              }
+              errors++;
+            }
+          } else {
+            const err29 = { instancePath: instancePath + "/careCostParts/deductible", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            if (vErrors === null) {
+              vErrors = [err29];
+            } else {
+              vErrors.push(err29);
+            }
+            errors++;
+          }
+        }
+        if (data11.copay !== undefined && func3.call(data11, "copay")) {
+          let data13 = data11.copay;
+          if (typeof data13 == "number" && isFinite(data13)) {
+            if (data13 < 0 || isNaN(data13)) {
+              const err30 = { instancePath: instancePath + "/careCostParts/copay", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+              if (vErrors === null) {
+                vErrors = [err30];
+              } else {
+                vErrors.push(err30);
+              }
+              errors++;
+            }
+          } else {
+            const err31 = { instancePath: instancePath + "/careCostParts/copay", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            if (vErrors === null) {
+              vErrors = [err31];
+            } else {
+              vErrors.push(err31);
+            }
+            errors++;
+          }
+        }
+        if (data11.coinsurance !== undefined && func3.call(data11, "coinsurance")) {
+          let data14 = data11.coinsurance;
+          if (typeof data14 == "number" && isFinite(data14)) {
+            if (data14 < 0 || isNaN(data14)) {
+              const err32 = { instancePath: instancePath + "/careCostParts/coinsurance", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+              if (vErrors === null) {
+                vErrors = [err32];
+              } else {
+                vErrors.push(err32);
+              }
+              errors++;
+            }
+          } else {
+            const err33 = { instancePath: instancePath + "/careCostParts/coinsurance", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            if (vErrors === null) {
+              vErrors = [err33];
+            } else {
+              vErrors.push(err33);
+            }
+            errors++;
+          }
+        }
+        if (data11.notCovered !== undefined && func3.call(data11, "notCovered")) {
+          let data15 = data11.notCovered;
+          if (typeof data15 == "number" && isFinite(data15)) {
+            if (data15 < 0 || isNaN(data15)) {
+              const err34 = { instancePath: instancePath + "/careCostParts/notCovered", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+              if (vErrors === null) {
+                vErrors = [err34];
+              } else {
+                vErrors.push(err34);
+              }
+              errors++;
+            }
+          } else {
+            const err35 = { instancePath: instancePath + "/careCostParts/notCovered", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            if (vErrors === null) {
+              vErrors = [err35];
+            } else {
+              vErrors.push(err35);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err36 = { instancePath: instancePath + "/careCostParts", schemaPath: "#/properties/careCostParts/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+        if (vErrors === null) {
+          vErrors = [err36];
+        } else {
+          vErrors.push(err36);
+        }
+        errors++;
+      }
+    }
+    if (data.yearlyCost !== undefined && func3.call(data, "yearlyCost")) {
+      let data16 = data.yearlyCost;
+      if (typeof data16 == "number" && isFinite(data16)) {
+        if (data16 < 0 || isNaN(data16)) {
+          const err37 = { instancePath: instancePath + "/yearlyCost", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err37];
+          } else {
+            vErrors.push(err37);
+          }
+          errors++;
+        }
+      } else {
+        const err38 = { instancePath: instancePath + "/yearlyCost", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err38];
+        } else {
+          vErrors.push(err38);
+        }
+        errors++;
+      }
+    }
+    if (data.worstCase !== undefined && func3.call(data, "worstCase")) {
+      let data17 = data.worstCase;
+      if (typeof data17 == "number" && isFinite(data17)) {
+        if (data17 < 0 || isNaN(data17)) {
+          const err39 = { instancePath: instancePath + "/worstCase", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err39];
+          } else {
+            vErrors.push(err39);
+          }
+          errors++;
+        }
+      } else {
+        const err40 = { instancePath: instancePath + "/worstCase", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err40];
+        } else {
+          vErrors.push(err40);
+        }
+        errors++;
+      }
+    }
+    if (data.deductible !== undefined && func3.call(data, "deductible")) {
+      let data18 = data.deductible;
+      if (typeof data18 == "number" && isFinite(data18)) {
+        if (data18 < 0 || isNaN(data18)) {
+          const err41 = { instancePath: instancePath + "/deductible", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err41];
+          } else {
+            vErrors.push(err41);
+          }
+          errors++;
+        }
+      } else {
+        const err42 = { instancePath: instancePath + "/deductible", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err42];
+        } else {
+          vErrors.push(err42);
+        }
+        errors++;
+      }
+    }
+    if (data.deductiblePerPerson !== undefined && func3.call(data, "deductiblePerPerson")) {
+      let data19 = data.deductiblePerPerson;
+      if (typeof data19 == "number" && isFinite(data19)) {
+        if (data19 < 0 || isNaN(data19)) {
+          const err43 = { instancePath: instancePath + "/deductiblePerPerson", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err43];
+          } else {
+            vErrors.push(err43);
+          }
+          errors++;
+        }
+      } else {
+        const err44 = { instancePath: instancePath + "/deductiblePerPerson", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err44];
+        } else {
+          vErrors.push(err44);
+        }
+        errors++;
+      }
+    }
+    if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
+      let data20 = data.drugDeductible;
+      if (typeof data20 == "number" && isFinite(data20)) {
+        if (data20 < 0 || isNaN(data20)) {
+          const err45 = { instancePath: instancePath + "/drugDeductible", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err45];
+          } else {
+            vErrors.push(err45);
+          }
+          errors++;
+        }
+      } else {
+        const err46 = { instancePath: instancePath + "/drugDeductible", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err46];
+        } else {
+          vErrors.push(err46);
+        }
+        errors++;
+      }
+    }
+    if (data.drugDeductiblePerPerson !== undefined && func3.call(data, "drugDeductiblePerPerson")) {
+      let data21 = data.drugDeductiblePerPerson;
+      if (typeof data21 == "number" && isFinite(data21)) {
+        if (data21 < 0 || isNaN(data21)) {
+          const err47 = { instancePath: instancePath + "/drugDeductiblePerPerson", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err47];
+          } else {
+            vErrors.push(err47);
+          }
+          errors++;
+        }
+      } else {
+        const err48 = { instancePath: instancePath + "/drugDeductiblePerPerson", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err48];
+        } else {
+          vErrors.push(err48);
+        }
+        errors++;
+      }
+    }
+    if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
+      let data22 = data.outOfPocketLimit;
+      if (typeof data22 == "number" && isFinite(data22)) {
+        if (data22 < 0 || isNaN(data22)) {
+          const err49 = { instancePath: instancePath + "/outOfPocketLimit", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err49];
+          } else {
+            vErrors.push(err49);
+          }
+          errors++;
+        }
+      } else {
+        const err50 = { instancePath: instancePath + "/outOfPocketLimit", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err50];
+        } else {
+          vErrors.push(err50);
+        }
+        errors++;
+      }
+    }
+    if (data.outOfPocketLimitPerPerson !== undefined && func3.call(data, "outOfPocketLimitPerPerson")) {
+      let data23 = data.outOfPocketLimitPerPerson;
+      if (typeof data23 == "number" && isFinite(data23)) {
+        if (data23 < 0 || isNaN(data23)) {
+          const err51 = { instancePath: instancePath + "/outOfPocketLimitPerPerson", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err51];
+          } else {
+            vErrors.push(err51);
+          }
+          errors++;
+        }
+      } else {
+        const err52 = { instancePath: instancePath + "/outOfPocketLimitPerPerson", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err52];
+        } else {
+          vErrors.push(err52);
+        }
+        errors++;
+      }
+    }
+    if (data.isHsaEligible !== undefined && func3.call(data, "isHsaEligible")) {
+      if (typeof data.isHsaEligible !== "boolean") {
+        const err53 = { instancePath: instancePath + "/isHsaEligible", schemaPath: "#/properties/isHsaEligible/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err53];
+        } else {
+          vErrors.push(err53);
+        }
+        errors++;
+      }
+    }
+    if (data.isStandardized !== undefined && func3.call(data, "isStandardized")) {
+      if (typeof data.isStandardized !== "boolean") {
+        const err54 = { instancePath: instancePath + "/isStandardized", schemaPath: "#/properties/isStandardized/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err54];
+        } else {
+          vErrors.push(err54);
+        }
+        errors++;
+      }
+    }
+    if (data.needsReferral !== undefined && func3.call(data, "needsReferral")) {
+      if (typeof data.needsReferral !== "boolean") {
+        const err55 = { instancePath: instancePath + "/needsReferral", schemaPath: "#/properties/needsReferral/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err55];
+        } else {
+          vErrors.push(err55);
+        }
+        errors++;
+      }
+    }
+    if (data.hasChildDental !== undefined && func3.call(data, "hasChildDental")) {
+      if (typeof data.hasChildDental !== "boolean") {
+        const err56 = { instancePath: instancePath + "/hasChildDental", schemaPath: "#/properties/hasChildDental/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err56];
+        } else {
+          vErrors.push(err56);
+        }
+        errors++;
+      }
+    }
+    if (data.hasAdultDental !== undefined && func3.call(data, "hasAdultDental")) {
+      if (typeof data.hasAdultDental !== "boolean") {
+        const err57 = { instancePath: instancePath + "/hasAdultDental", schemaPath: "#/properties/hasAdultDental/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err57];
+        } else {
+          vErrors.push(err57);
+        }
+        errors++;
+      }
+    }
+    if (data.documents !== undefined && func3.call(data, "documents")) {
+      let data29 = data.documents;
+      if (data29 && typeof data29 == "object" && !Array.isArray(data29)) {
+        if (Object.keys(data29).length > 20) {
+          const err58 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/maxProperties", keyword: "maxProperties", params: { limit: 20 }, message: "must NOT have more than 20 properties" };
+          if (vErrors === null) {
+            vErrors = [err58];
+          } else {
+            vErrors.push(err58);
+          }
+          errors++;
+        }
+        for (const key2 of Object.keys(data29)) {
+          const _errs80 = errors;
+          if (typeof key2 === "string") {
+            if (func0(key2) > 64) {
+              const err59 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/propertyNames/maxLength", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters", propertyName: key2 };
+              if (vErrors === null) {
+                vErrors = [err59];
+              } else {
+                vErrors.push(err59);
+              }
+              errors++;
+            }
+            if (func0(key2) < 1) {
+              const err60 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/propertyNames/minLength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key2 };
+              if (vErrors === null) {
+                vErrors = [err60];
+              } else {
+                vErrors.push(err60);
+              }
+              errors++;
+            }
+            if (!pattern25.test(key2)) {
+              const err61 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/propertyNames/pattern", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"', propertyName: key2 };
+              if (vErrors === null) {
+                vErrors = [err61];
+              } else {
+                vErrors.push(err61);
+              }
+              errors++;
+            }
+          } else {
+            const err62 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/propertyNames/type", keyword: "type", params: { type: "string" }, message: "must be string", propertyName: key2 };
+            if (vErrors === null) {
+              vErrors = [err62];
+            } else {
+              vErrors.push(err62);
+            }
+            errors++;
+          }
+          var valid19 = _errs80 === errors;
+          if (!valid19) {
+            const err63 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/propertyNames", keyword: "propertyNames", params: { propertyName: key2 }, message: "property name must be valid" };
+            if (vErrors === null) {
+              vErrors = [err63];
+            } else {
+              vErrors.push(err63);
+            }
+            errors++;
+          }
+        }
+        for (const key3 of Object.keys(data29)) {
+          let data30 = data29[key3];
+          if (typeof data30 === "string") {
+            if (data30.length > 2048 && func0(data30) > 2048) {
+              const err64 = { instancePath: instancePath + "/documents/" + key3.replace(/~/g, "~0").replace(/\//g, "~1"), schemaPath: "#/$defs/Documents/additionalProperties/maxLength", keyword: "maxLength", params: { limit: 2048 }, message: "must NOT have more than 2048 characters" };
+              if (vErrors === null) {
+                vErrors = [err64];
+              } else {
+                vErrors.push(err64);
+              }
+              errors++;
+            }
+            if (!pattern26.test(data30)) {
+              const err65 = { instancePath: instancePath + "/documents/" + key3.replace(/~/g, "~0").replace(/\//g, "~1"), schemaPath: "#/$defs/Documents/additionalProperties/pattern", keyword: "pattern", params: { pattern: "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" + '"' };
+              if (vErrors === null) {
+                vErrors = [err65];
+              } else {
+                vErrors.push(err65);
+              }
+              errors++;
+            }
+          } else {
+            const err66 = { instancePath: instancePath + "/documents/" + key3.replace(/~/g, "~0").replace(/\//g, "~1"), schemaPath: "#/$defs/Documents/additionalProperties/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+            if (vErrors === null) {
+              vErrors = [err66];
+            } else {
+              vErrors.push(err66);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err67 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+        if (vErrors === null) {
+          vErrors = [err67];
+        } else {
+          vErrors.push(err67);
+        }
+        errors++;
+      }
+    }
+    if (data.services !== undefined && func3.call(data, "services")) {
+      let data31 = data.services;
+      if (Array.isArray(data31)) {
+        const len0 = data31.length;
+        for (let i0 = 0;i0 < len0; i0++) {
+          let data32 = data31[i0];
+          if (data32 && typeof data32 == "object" && !Array.isArray(data32)) {
+            if (data32.service === undefined || !func3.call(data32, "service")) {
+              const err68 = { instancePath: instancePath + "/services/" + i0, schemaPath: "#/properties/services/items/required", keyword: "required", params: { missingProperty: "service" }, message: "must have required property '" + "service" + "'" };
+              if (vErrors === null) {
+                vErrors = [err68];
+              } else {
+                vErrors.push(err68);
+              }
+              errors++;
+            }
+            for (const key4 of Object.keys(data32)) {
+              if (!func3.call(schema309.properties.services.items.properties, key4)) {
+                const err69 = { instancePath: instancePath + "/services/" + i0, schemaPath: "#/properties/services/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key4, allowed: ["service", "covered", "copay", "coinsurance", "per", "deductibleApplies", "text", "limit", "freeVisits", "copayVisits", "maxCopayDays", "maxCoinsurance", "isExcludedFromOutOfPocketLimit"] }, message: "must NOT have additional properties" };
+                if (vErrors === null) {
+                  vErrors = [err69];
+                } else {
+                  vErrors.push(err69);
+                }
+                errors++;
+              }
+            }
+            if (data32.service !== undefined && func3.call(data32, "service")) {
+              if (typeof data32.service !== "string") {
+                const err70 = { instancePath: instancePath + "/services/" + i0 + "/service", schemaPath: "#/properties/services/items/properties/service/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err70];
+                } else {
+                  vErrors.push(err70);
+                }
+                errors++;
+              }
+            }
+            if (data32.covered !== undefined && func3.call(data32, "covered")) {
+              if (typeof data32.covered !== "boolean") {
+                const err71 = { instancePath: instancePath + "/services/" + i0 + "/covered", schemaPath: "#/properties/services/items/properties/covered/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+                if (vErrors === null) {
+                  vErrors = [err71];
+                } else {
+                  vErrors.push(err71);
+                }
+                errors++;
+              }
+            }
+            if (data32.copay !== undefined && func3.call(data32, "copay")) {
+              let data35 = data32.copay;
+              if (typeof data35 == "number" && isFinite(data35)) {
+                if (data35 < 0 || isNaN(data35)) {
+                  const err72 = { instancePath: instancePath + "/services/" + i0 + "/copay", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+                  if (vErrors === null) {
+                    vErrors = [err72];
+                  } else {
+                    vErrors.push(err72);
+                  }
+                  errors++;
+                }
+              } else {
+                const err73 = { instancePath: instancePath + "/services/" + i0 + "/copay", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+                if (vErrors === null) {
+                  vErrors = [err73];
+                } else {
+                  vErrors.push(err73);
+                }
+                errors++;
+              }
+            }
+            if (data32.coinsurance !== undefined && func3.call(data32, "coinsurance")) {
+              let data36 = data32.coinsurance;
+              if (!(typeof data36 == "number" && isFinite(data36))) {
+                const err74 = { instancePath: instancePath + "/services/" + i0 + "/coinsurance", schemaPath: "#/properties/services/items/properties/coinsurance/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+                if (vErrors === null) {
+                  vErrors = [err74];
+                } else {
+                  vErrors.push(err74);
+                }
+                errors++;
+              }
+            }
+            if (data32.per !== undefined && func3.call(data32, "per")) {
+              let data37 = data32.per;
+              if (typeof data37 !== "string") {
+                const err75 = { instancePath: instancePath + "/services/" + i0 + "/per", schemaPath: "#/$defs/Per/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err75];
+                } else {
+                  vErrors.push(err75);
+                }
+                errors++;
+              }
+              if (!(data37 === "visit" || data37 === "day" || data37 === "stay" || data37 === "prescription")) {
+                const err76 = { instancePath: instancePath + "/services/" + i0 + "/per", schemaPath: "#/$defs/Per/enum", keyword: "enum", params: { allowedValues: schema81.enum }, message: "must be equal to one of the allowed values" };
+                if (vErrors === null) {
+                  vErrors = [err76];
+                } else {
+                  vErrors.push(err76);
+                }
+                errors++;
+              }
+            }
+            if (data32.deductibleApplies !== undefined && func3.call(data32, "deductibleApplies")) {
+              let data38 = data32.deductibleApplies;
+              if (typeof data38 !== "string") {
+                const err77 = { instancePath: instancePath + "/services/" + i0 + "/deductibleApplies", schemaPath: "#/$defs/DeductibleApplies/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err77];
+                } else {
+                  vErrors.push(err77);
+                }
+                errors++;
+              }
+              if (!(data38 === "no" || data38 === "first" || data38 === "also")) {
+                const err78 = { instancePath: instancePath + "/services/" + i0 + "/deductibleApplies", schemaPath: "#/$defs/DeductibleApplies/enum", keyword: "enum", params: { allowedValues: schema82.enum }, message: "must be equal to one of the allowed values" };
+                if (vErrors === null) {
+                  vErrors = [err78];
+                } else {
+                  vErrors.push(err78);
+                }
+                errors++;
+              }
+            }
+            if (data32.text !== undefined && func3.call(data32, "text")) {
+              if (typeof data32.text !== "string") {
+                const err79 = { instancePath: instancePath + "/services/" + i0 + "/text", schemaPath: "#/properties/services/items/properties/text/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err79];
+                } else {
+                  vErrors.push(err79);
+                }
+                errors++;
+              }
+            }
+            if (data32.limit !== undefined && func3.call(data32, "limit")) {
+              let data40 = data32.limit;
+              if (data40 && typeof data40 == "object" && !Array.isArray(data40)) {
+                if (data40.quantity === undefined || !func3.call(data40, "quantity")) {
+                  const err80 = { instancePath: instancePath + "/services/" + i0 + "/limit", schemaPath: "#/properties/services/items/properties/limit/required", keyword: "required", params: { missingProperty: "quantity" }, message: "must have required property '" + "quantity" + "'" };
+                  if (vErrors === null) {
+                    vErrors = [err80];
+                  } else {
+                    vErrors.push(err80);
+                  }
+                  errors++;
+                }
+                if (data40.unit === undefined || !func3.call(data40, "unit")) {
+                  const err81 = { instancePath: instancePath + "/services/" + i0 + "/limit", schemaPath: "#/properties/services/items/properties/limit/required", keyword: "required", params: { missingProperty: "unit" }, message: "must have required property '" + "unit" + "'" };
+                  if (vErrors === null) {
+                    vErrors = [err81];
+                  } else {
+                    vErrors.push(err81);
+                  }
+                  errors++;
+                }
+                if (data40.period === undefined || !func3.call(data40, "period")) {
+                  const err82 = { instancePath: instancePath + "/services/" + i0 + "/limit", schemaPath: "#/properties/services/items/properties/limit/required", keyword: "required", params: { missingProperty: "period" }, message: "must have required property '" + "period" + "'" };
+                  if (vErrors === null) {
+                    vErrors = [err82];
+                  } else {
+                    vErrors.push(err82);
+                  }
+                  errors++;
+                }
+                for (const key5 of Object.keys(data40)) {
+                  if (!(key5 === "quantity" || key5 === "unit" || key5 === "period")) {
+                    const err83 = { instancePath: instancePath + "/services/" + i0 + "/limit", schemaPath: "#/properties/services/items/properties/limit/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key5, allowed: ["quantity", "unit", "period"] }, message: "must NOT have additional properties" };
+                    if (vErrors === null) {
+                      vErrors = [err83];
+                    } else {
+                      vErrors.push(err83);
+                    }
+                    errors++;
+                  }
+                }
+                if (data40.quantity !== undefined && func3.call(data40, "quantity")) {
+                  let data41 = data40.quantity;
+                  if (!(typeof data41 == "number" && isFinite(data41))) {
+                    const err84 = { instancePath: instancePath + "/services/" + i0 + "/limit/quantity", schemaPath: "#/properties/services/items/properties/limit/properties/quantity/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+                    if (vErrors === null) {
+                      vErrors = [err84];
+                    } else {
+                      vErrors.push(err84);
+                    }
+                    errors++;
+                  }
+                }
+                if (data40.unit !== undefined && func3.call(data40, "unit")) {
+                  if (typeof data40.unit !== "string") {
+                    const err85 = { instancePath: instancePath + "/services/" + i0 + "/limit/unit", schemaPath: "#/properties/services/items/properties/limit/properties/unit/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                    if (vErrors === null) {
+                      vErrors = [err85];
+                    } else {
+                      vErrors.push(err85);
+                    }
+                    errors++;
+                  }
+                }
+                if (data40.period !== undefined && func3.call(data40, "period")) {
+                  if (typeof data40.period !== "string") {
+                    const err86 = { instancePath: instancePath + "/services/" + i0 + "/limit/period", schemaPath: "#/properties/services/items/properties/limit/properties/period/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                    if (vErrors === null) {
+                      vErrors = [err86];
+                    } else {
+                      vErrors.push(err86);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err87 = { instancePath: instancePath + "/services/" + i0 + "/limit", schemaPath: "#/properties/services/items/properties/limit/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+                if (vErrors === null) {
+                  vErrors = [err87];
+                } else {
+                  vErrors.push(err87);
+                }
+                errors++;
+              }
+            }
+            if (data32.freeVisits !== undefined && func3.call(data32, "freeVisits")) {
+              let data44 = data32.freeVisits;
+              if (!(typeof data44 == "number" && (!(data44 % 1) && !isNaN(data44)) && isFinite(data44))) {
+                const err88 = { instancePath: instancePath + "/services/" + i0 + "/freeVisits", schemaPath: "#/properties/services/items/properties/freeVisits/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+                if (vErrors === null) {
+                  vErrors = [err88];
+                } else {
+                  vErrors.push(err88);
+                }
+                errors++;
+              }
+            }
+            if (data32.copayVisits !== undefined && func3.call(data32, "copayVisits")) {
+              let data45 = data32.copayVisits;
+              if (!(typeof data45 == "number" && (!(data45 % 1) && !isNaN(data45)) && isFinite(data45))) {
+                const err89 = { instancePath: instancePath + "/services/" + i0 + "/copayVisits", schemaPath: "#/properties/services/items/properties/copayVisits/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+                if (vErrors === null) {
+                  vErrors = [err89];
+                } else {
+                  vErrors.push(err89);
+                }
+                errors++;
+              }
+            }
+            if (data32.maxCopayDays !== undefined && func3.call(data32, "maxCopayDays")) {
+              let data46 = data32.maxCopayDays;
+              if (!(typeof data46 == "number" && (!(data46 % 1) && !isNaN(data46)) && isFinite(data46))) {
+                const err90 = { instancePath: instancePath + "/services/" + i0 + "/maxCopayDays", schemaPath: "#/properties/services/items/properties/maxCopayDays/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+                if (vErrors === null) {
+                  vErrors = [err90];
+                } else {
+                  vErrors.push(err90);
+                }
+                errors++;
+              }
+            }
+            if (data32.maxCoinsurance !== undefined && func3.call(data32, "maxCoinsurance")) {
+              let data47 = data32.maxCoinsurance;
+              if (typeof data47 == "number" && isFinite(data47)) {
+                if (data47 < 0 || isNaN(data47)) {
+                  const err91 = { instancePath: instancePath + "/services/" + i0 + "/maxCoinsurance", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+                  if (vErrors === null) {
+                    vErrors = [err91];
+                  } else {
+                    vErrors.push(err91);
+                  }
+                  errors++;
+                }
+              } else {
+                const err92 = { instancePath: instancePath + "/services/" + i0 + "/maxCoinsurance", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+                if (vErrors === null) {
+                  vErrors = [err92];
+                } else {
+                  vErrors.push(err92);
+                }
+                errors++;
+              }
+            }
+            if (data32.isExcludedFromOutOfPocketLimit !== undefined && func3.call(data32, "isExcludedFromOutOfPocketLimit")) {
+              if (typeof data32.isExcludedFromOutOfPocketLimit !== "boolean") {
+                const err93 = { instancePath: instancePath + "/services/" + i0 + "/isExcludedFromOutOfPocketLimit", schemaPath: "#/properties/services/items/properties/isExcludedFromOutOfPocketLimit/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+                if (vErrors === null) {
+                  vErrors = [err93];
+                } else {
+                  vErrors.push(err93);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err94 = { instancePath: instancePath + "/services/" + i0, schemaPath: "#/properties/services/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            if (vErrors === null) {
+              vErrors = [err94];
+            } else {
+              vErrors.push(err94);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err95 = { instancePath: instancePath + "/services", schemaPath: "#/properties/services/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err95];
+        } else {
+          vErrors.push(err95);
+        }
+        errors++;
+      }
+    }
+    if (data.notes !== undefined && func3.call(data, "notes")) {
+      let data49 = data.notes;
+      if (Array.isArray(data49)) {
+        const len1 = data49.length;
+        for (let i1 = 0;i1 < len1; i1++) {
+          let data50 = data49[i1];
+          if (data50 && typeof data50 == "object" && !Array.isArray(data50)) {
+            if (data50.code === undefined || !func3.call(data50, "code")) {
+              const err96 = { instancePath: instancePath + "/notes/" + i1, schemaPath: "#/$defs/Note/required", keyword: "required", params: { missingProperty: "code" }, message: "must have required property '" + "code" + "'" };
+              if (vErrors === null) {
+                vErrors = [err96];
+              } else {
+                vErrors.push(err96);
+              }
+              errors++;
+            }
+            if (data50.text === undefined || !func3.call(data50, "text")) {
+              const err97 = { instancePath: instancePath + "/notes/" + i1, schemaPath: "#/$defs/Note/required", keyword: "required", params: { missingProperty: "text" }, message: "must have required property '" + "text" + "'" };
+              if (vErrors === null) {
+                vErrors = [err97];
+              } else {
+                vErrors.push(err97);
+              }
+              errors++;
+            }
+            for (const key6 of Object.keys(data50)) {
+              if (!(key6 === "code" || key6 === "text")) {
+                const err98 = { instancePath: instancePath + "/notes/" + i1, schemaPath: "#/$defs/Note/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key6, allowed: ["code", "text"] }, message: "must NOT have additional properties" };
+                if (vErrors === null) {
+                  vErrors = [err98];
+                } else {
+                  vErrors.push(err98);
+                }
+                errors++;
+              }
+            }
+            if (data50.code !== undefined && func3.call(data50, "code")) {
+              if (typeof data50.code !== "string") {
+                const err99 = { instancePath: instancePath + "/notes/" + i1 + "/code", schemaPath: "#/$defs/Note/properties/code/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err99];
+                } else {
+                  vErrors.push(err99);
+                }
+                errors++;
+              }
+            }
+            if (data50.text !== undefined && func3.call(data50, "text")) {
+              if (typeof data50.text !== "string") {
+                const err100 = { instancePath: instancePath + "/notes/" + i1 + "/text", schemaPath: "#/$defs/Note/properties/text/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err100];
+                } else {
+                  vErrors.push(err100);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err101 = { instancePath: instancePath + "/notes/" + i1, schemaPath: "#/$defs/Note/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            if (vErrors === null) {
+              vErrors = [err101];
+            } else {
+              vErrors.push(err101);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err102 = { instancePath: instancePath + "/notes", schemaPath: "#/properties/notes/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err102];
+        } else {
+          vErrors.push(err102);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err103 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    if (vErrors === null) {
+      vErrors = [err103];
+    } else {
+      vErrors.push(err103);
+    }
+    errors++;
+  }
+  validate157.errors = vErrors;
+  return errors === 0;
+}
+validate157.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate137(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const evaluated0 = validate137.evaluated;
+  if (evaluated0.dynamicProps) {
+    evaluated0.props = undefined;
+  }
+  if (evaluated0.dynamicItems) {
+    evaluated0.items = undefined;
+  }
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.service === undefined || !func3.call(data, "service")) {
+      const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "service" }, message: "must have required property '" + "service" + "'" };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "service" || key0 === "count" || key0 === "days" || key0 === "price")) {
+        const err1 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["service", "count", "days", "price"] }, message: "must NOT have additional properties" };
+        if (vErrors === null) {
+          vErrors = [err1];
+        } else {
+          vErrors.push(err1);
+        }
+        errors++;
+      }
+    }
+    if (data.service !== undefined && func3.call(data, "service")) {
+      let data0 = data.service;
+      if (typeof data0 === "string") {
+        if (data0.length > 64 && func0(data0) > 64) {
+          const err2 = { instancePath: instancePath + "/service", schemaPath: "#/$defs/ServiceCode/maxLength", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" };
+          if (vErrors === null) {
+            vErrors = [err2];
+          } else {
+            vErrors.push(err2);
+          }
+          errors++;
+        }
+        if (!pattern37.test(data0)) {
+          const err3 = { instancePath: instancePath + "/service", schemaPath: "#/$defs/ServiceCode/pattern", keyword: "pattern", params: { pattern: "^[a-z0-9][a-z0-9-]*$" }, message: 'must match pattern "' + "^[a-z0-9][a-z0-9-]*$" + '"' };
+          if (vErrors === null) {
+            vErrors = [err3];
+          } else {
+            vErrors.push(err3);
+          }
+          errors++;
+        }
+      } else {
+        const err4 = { instancePath: instancePath + "/service", schemaPath: "#/$defs/ServiceCode/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err4];
+        } else {
+          vErrors.push(err4);
+        }
+        errors++;
+      }
+    }
+    if (data.count !== undefined && func3.call(data, "count")) {
+      let data1 = data.count;
+      if (!(typeof data1 == "number" && (!(data1 % 1) && !isNaN(data1)) && isFinite(data1))) {
+        const err5 = { instancePath: instancePath + "/count", schemaPath: "#/properties/count/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err5];
+        } else {
+          vErrors.push(err5);
+        }
+        errors++;
+      }
+      if (typeof data1 == "number" && isFinite(data1)) {
+        if (data1 > 1000 || isNaN(data1)) {
+          const err6 = { instancePath: instancePath + "/count", schemaPath: "#/properties/count/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1000 }, message: "must be <= 1000" };
+          if (vErrors === null) {
+            vErrors = [err6];
+          } else {
+            vErrors.push(err6);
+          }
+          errors++;
+        }
+        if (data1 < 0 || isNaN(data1)) {
+          const err7 = { instancePath: instancePath + "/count", schemaPath: "#/properties/count/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err7];
+          } else {
+            vErrors.push(err7);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.days !== undefined && func3.call(data, "days")) {
+      let data2 = data.days;
+      if (!(typeof data2 == "number" && (!(data2 % 1) && !isNaN(data2)) && isFinite(data2))) {
+        const err8 = { instancePath: instancePath + "/days", schemaPath: "#/properties/days/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err8];
+        } else {
+          vErrors.push(err8);
+        }
+        errors++;
+      }
+      if (typeof data2 == "number" && isFinite(data2)) {
+        if (data2 > 366 || isNaN(data2)) {
+          const err9 = { instancePath: instancePath + "/days", schemaPath: "#/properties/days/maximum", keyword: "maximum", params: { comparison: "<=", limit: 366 }, message: "must be <= 366" };
+          if (vErrors === null) {
+            vErrors = [err9];
+          } else {
+            vErrors.push(err9);
+          }
+          errors++;
+        }
+        if (data2 < 1 || isNaN(data2)) {
+          const err10 = { instancePath: instancePath + "/days", schemaPath: "#/properties/days/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
+          if (vErrors === null) {
+            vErrors = [err10];
+          } else {
+            vErrors.push(err10);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.price !== undefined && func3.call(data, "price")) {
+      let data3 = data.price;
+      if (typeof data3 == "number" && isFinite(data3)) {
+        if (data3 > 1e7 || isNaN(data3)) {
+          const err11 = { instancePath: instancePath + "/price", schemaPath: "#/properties/price/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e7 }, message: "must be <= 10000000" };
+          if (vErrors === null) {
+            vErrors = [err11];
+          } else {
+            vErrors.push(err11);
+          }
+          errors++;
+        }
+        if (data3 < 0 || isNaN(data3)) {
+          const err12 = { instancePath: instancePath + "/price", schemaPath: "#/properties/price/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err12];
+          } else {
+            vErrors.push(err12);
+          }
+          errors++;
+        }
+      } else {
+        const err13 = { instancePath: instancePath + "/price", schemaPath: "#/properties/price/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err13];
+        } else {
+          vErrors.push(err13);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err14 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    if (vErrors === null) {
+      vErrors = [err14];
+    } else {
+      vErrors.push(err14);
+    }
+    errors++;
+  }
+  validate137.errors = vErrors;
+  return errors === 0;
+}
+validate137.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1075(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const evaluated0 = validate1075.evaluated;
+  if (evaluated0.dynamicProps) {
+    evaluated0.props = undefined;
+  }
+  if (evaluated0.dynamicItems) {
+    evaluated0.items = undefined;
+  }
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.planYear === undefined || !func3.call(data, "planYear")) {
+      const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "planYear" }, message: "must have required property '" + "planYear" + "'" };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    if (data.county === undefined || !func3.call(data, "county")) {
+      const err1 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "county" }, message: "must have required property '" + "county" + "'" };
+      if (vErrors === null) {
+        vErrors = [err1];
+      } else {
+        vErrors.push(err1);
+      }
+      errors++;
+    }
+    if (data.countyName === undefined || !func3.call(data, "countyName")) {
+      const err2 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "countyName" }, message: "must have required property '" + "countyName" + "'" };
+      if (vErrors === null) {
+        vErrors = [err2];
+      } else {
+        vErrors.push(err2);
+      }
+      errors++;
+    }
+    if (data.state === undefined || !func3.call(data, "state")) {
+      const err3 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "state" }, message: "must have required property '" + "state" + "'" };
+      if (vErrors === null) {
+        vErrors = [err3];
+      } else {
+        vErrors.push(err3);
+      }
+      errors++;
+    }
+    if (data.needsZipCode === undefined || !func3.call(data, "needsZipCode")) {
+      const err4 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "needsZipCode" }, message: "must have required property '" + "needsZipCode" + "'" };
+      if (vErrors === null) {
+        vErrors = [err4];
+      } else {
+        vErrors.push(err4);
+      }
+      errors++;
+    }
+    if (data.people === undefined || !func3.call(data, "people")) {
+      const err5 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "people" }, message: "must have required property '" + "people" + "'" };
+      if (vErrors === null) {
+        vErrors = [err5];
+      } else {
+        vErrors.push(err5);
+      }
+      errors++;
+    }
+    if (data.items === undefined || !func3.call(data, "items")) {
+      const err6 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" };
+      if (vErrors === null) {
+        vErrors = [err6];
+      } else {
+        vErrors.push(err6);
+      }
+      errors++;
+    }
+    if (data.total === undefined || !func3.call(data, "total")) {
+      const err7 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "total" }, message: "must have required property '" + "total" + "'" };
+      if (vErrors === null) {
+        vErrors = [err7];
+      } else {
+        vErrors.push(err7);
+      }
+      errors++;
+    }
+    if (data.leftOut === undefined || !func3.call(data, "leftOut")) {
+      const err8 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "leftOut" }, message: "must have required property '" + "leftOut" + "'" };
+      if (vErrors === null) {
+        vErrors = [err8];
+      } else {
+        vErrors.push(err8);
+      }
+      errors++;
+    }
+    if (data.leftOutTotal === undefined || !func3.call(data, "leftOutTotal")) {
+      const err9 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "leftOutTotal" }, message: "must have required property '" + "leftOutTotal" + "'" };
+      if (vErrors === null) {
+        vErrors = [err9];
+      } else {
+        vErrors.push(err9);
+      }
+      errors++;
+    }
+    if (data.assumptions === undefined || !func3.call(data, "assumptions")) {
+      const err10 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "assumptions" }, message: "must have required property '" + "assumptions" + "'" };
+      if (vErrors === null) {
+        vErrors = [err10];
+      } else {
+        vErrors.push(err10);
+      }
+      errors++;
+    }
+    if (data.disclaimer === undefined || !func3.call(data, "disclaimer")) {
+      const err11 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "disclaimer" }, message: "must have required property '" + "disclaimer" + "'" };
+      if (vErrors === null) {
+        vErrors = [err11];
+      } else {
+        vErrors.push(err11);
+      }
+      errors++;
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!func3.call(schema300.properties, key0)) {
+        const err12 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planYear", "county", "countyName", "state", "needsZipCode", "subsidy", "people", "familyTier", "items", "total", "leftOut", "leftOutTotal", "facets", "careYears", "defaultPrices", "assumptions", "disclaimer"] }, message: "must NOT have additional properties" };
+        if (vErrors === null) {
+          vErrors = [err12];
+        } else {
+          vErrors.push(err12);
+        }
+        errors++;
+      }
+    }
+    if (data.planYear !== undefined && func3.call(data, "planYear")) {
+      let data0 = data.planYear;
+      if (!(typeof data0 == "number" && (!(data0 % 1) && !isNaN(data0)) && isFinite(data0))) {
+        const err13 = { instancePath: instancePath + "/planYear", schemaPath: "#/properties/planYear/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err13];
+        } else {
+          vErrors.push(err13);
+        }
+        errors++;
+      }
+    }
+    if (data.county !== undefined && func3.call(data, "county")) {
+      let data1 = data.county;
+      if (typeof data1 === "string") {
+        if (data1.length > 5 && func0(data1) > 5) {
+          const err14 = { instancePath: instancePath + "/county", schemaPath: "#/$defs/County/maxLength", keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" };
+          if (vErrors === null) {
+            vErrors = [err14];
+          } else {
+            vErrors.push(err14);
+          }
+          errors++;
+        }
+        if (data1.length < 10 && func0(data1) < 5) {
+          const err15 = { instancePath: instancePath + "/county", schemaPath: "#/$defs/County/minLength", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" };
+          if (vErrors === null) {
+            vErrors = [err15];
+          } else {
+            vErrors.push(err15);
+          }
+          errors++;
+        }
+        if (!pattern29.test(data1)) {
+          const err16 = { instancePath: instancePath + "/county", schemaPath: "#/$defs/County/pattern", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' };
+          if (vErrors === null) {
+            vErrors = [err16];
+          } else {
+            vErrors.push(err16);
+          }
+          errors++;
+        }
+      } else {
+        const err17 = { instancePath: instancePath + "/county", schemaPath: "#/$defs/County/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err17];
+        } else {
+          vErrors.push(err17);
+        }
+        errors++;
+      }
+    }
+    if (data.countyName !== undefined && func3.call(data, "countyName")) {
+      if (typeof data.countyName !== "string") {
+        const err18 = { instancePath: instancePath + "/countyName", schemaPath: "#/properties/countyName/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err18];
+        } else {
+          vErrors.push(err18);
+        }
+        errors++;
+      }
+    }
+    if (data.state !== undefined && func3.call(data, "state")) {
+      if (typeof data.state !== "string") {
+        const err19 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err19];
+        } else {
+          vErrors.push(err19);
+        }
+        errors++;
+      }
+    }
+    if (data.needsZipCode !== undefined && func3.call(data, "needsZipCode")) {
+      if (typeof data.needsZipCode !== "boolean") {
+        const err20 = { instancePath: instancePath + "/needsZipCode", schemaPath: "#/properties/needsZipCode/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err20];
+        } else {
+          vErrors.push(err20);
+        }
+        errors++;
+      }
+    }
+    if (data.subsidy !== undefined && func3.call(data, "subsidy")) {
+      if (!validate155(data.subsidy, { instancePath: instancePath + "/subsidy", parentData: data, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate155.errors : append(vErrors, validate155.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.people !== undefined && func3.call(data, "people")) {
+      let data6 = data.people;
+      if (Array.isArray(data6)) {
+        const len0 = data6.length;
+        for (let i0 = 0;i0 < len0; i0++) {
+          let data7 = data6[i0];
+          if (data7 && typeof data7 == "object" && !Array.isArray(data7)) {
+            if (data7.program === undefined || !func3.call(data7, "program")) {
+              const err21 = { instancePath: instancePath + "/people/" + i0, schemaPath: "#/properties/people/items/required", keyword: "required", params: { missingProperty: "program" }, message: "must have required property '" + "program" + "'" };
+              if (vErrors === null) {
+                vErrors = [err21];
+              } else {
+                vErrors.push(err21);
+              }
+              errors++;
+            }
+            if (data7.isQuoted === undefined || !func3.call(data7, "isQuoted")) {
+              const err22 = { instancePath: instancePath + "/people/" + i0, schemaPath: "#/properties/people/items/required", keyword: "required", params: { missingProperty: "isQuoted" }, message: "must have required property '" + "isQuoted" + "'" };
+              if (vErrors === null) {
+                vErrors = [err22];
+              } else {
+                vErrors.push(err22);
+              }
+              errors++;
+            }
+            for (const key1 of Object.keys(data7)) {
+              if (!(key1 === "program" || key1 === "isQuoted")) {
+                const err23 = { instancePath: instancePath + "/people/" + i0, schemaPath: "#/properties/people/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["program", "isQuoted"] }, message: "must NOT have additional properties" };
+                if (vErrors === null) {
+                  vErrors = [err23];
+                } else {
+                  vErrors.push(err23);
+                }
+                errors++;
+              }
+            }
+            if (data7.program !== undefined && func3.call(data7, "program")) {
+              let data8 = data7.program;
+              if (typeof data8 !== "string") {
+                const err24 = { instancePath: instancePath + "/people/" + i0 + "/program", schemaPath: "#/$defs/Program/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err24];
+                } else {
+                  vErrors.push(err24);
+                }
+                errors++;
+              }
+              if (!(data8 === "none" || data8 === "medicaid" || data8 === "medicaid-or-chip" || data8 === "medicare" || data8 === "state-program")) {
+                const err25 = { instancePath: instancePath + "/people/" + i0 + "/program", schemaPath: "#/$defs/Program/enum", keyword: "enum", params: { allowedValues: schema269.enum }, message: "must be equal to one of the allowed values" };
+                if (vErrors === null) {
+                  vErrors = [err25];
+                } else {
+                  vErrors.push(err25);
+                }
+                errors++;
+              }
+            }
+            if (data7.isQuoted !== undefined && func3.call(data7, "isQuoted")) {
+              if (typeof data7.isQuoted !== "boolean") {
+                const err26 = { instancePath: instancePath + "/people/" + i0 + "/isQuoted", schemaPath: "#/properties/people/items/properties/isQuoted/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+                if (vErrors === null) {
+                  vErrors = [err26];
+                } else {
+                  vErrors.push(err26);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err27 = { instancePath: instancePath + "/people/" + i0, schemaPath: "#/properties/people/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            if (vErrors === null) {
+              vErrors = [err27];
+            } else {
+              vErrors.push(err27);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err28 = { instancePath: instancePath + "/people", schemaPath: "#/properties/people/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err28];
+        } else {
+          vErrors.push(err28);
+        }
+        errors++;
+      }
+    }
+    if (data.familyTier !== undefined && func3.call(data, "familyTier")) {
+      if (typeof data.familyTier !== "string") {
+        const err29 = { instancePath: instancePath + "/familyTier", schemaPath: "#/properties/familyTier/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err29];
+        } else {
+          vErrors.push(err29);
+        }
+        errors++;
+      }
+    }
+    if (data.items !== undefined && func3.call(data, "items")) {
+      let data11 = data.items;
+      if (Array.isArray(data11)) {
+        const len1 = data11.length;
+        for (let i1 = 0;i1 < len1; i1++) {
+          if (!validate157(data11[i1], { instancePath: instancePath + "/items/" + i1, parentData: data11, parentDataProperty: i1, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate157.errors : append(vErrors, validate157.errors);
+            errors = vErrors.length;
+          }
+        }
+      } else {
+        const err30 = { instancePath: instancePath + "/items", schemaPath: "#/properties/items/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err30];
+        } else {
+          vErrors.push(err30);
+        }
+        errors++;
+      }
+    }
+    if (data.total !== undefined && func3.call(data, "total")) {
+      let data13 = data.total;
+      if (!(typeof data13 == "number" && (!(data13 % 1) && !isNaN(data13)) && isFinite(data13))) {
+        const err31 = { instancePath: instancePath + "/total", schemaPath: "#/properties/total/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err31];
+        } else {
+          vErrors.push(err31);
+        }
+        errors++;
+      }
+    }
+    if (data.leftOut !== undefined && func3.call(data, "leftOut")) {
+      let data14 = data.leftOut;
+      const _errs33 = errors;
+      let valid8 = true;
+      const _errs34 = errors;
+      if (Array.isArray(data14)) {
+        if (data14.length < 101) {
+          const err32 = {};
+          if (vErrors === null) {
+            vErrors = [err32];
+          } else {
+            vErrors.push(err32);
+          }
+          errors++;
+        }
+      }
+      var _valid0 = _errs34 === errors;
+      errors = _errs33;
+      if (vErrors !== null) {
+        if (_errs33) {
+          vErrors.length = _errs33;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs35 = errors;
+        if (Array.isArray(data14)) {
+          const len2 = data14.length;
+          for (let i2 = 0;i2 < len2; i2++) {
+            let data15 = data14[i2];
+            if (data15 && typeof data15 == "object" && !Array.isArray(data15)) {
+              if (data15.objectId === undefined || !func3.call(data15, "objectId")) {
+                const err33 = { instancePath: instancePath + "/leftOut/" + i2, schemaPath: "#/properties/leftOut/else/items/required", keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" };
+                if (vErrors === null) {
+                  vErrors = [err33];
+                } else {
+                  vErrors.push(err33);
+                }
+                errors++;
+              }
+              if (data15.reason === undefined || !func3.call(data15, "reason")) {
+                const err34 = { instancePath: instancePath + "/leftOut/" + i2, schemaPath: "#/properties/leftOut/else/items/required", keyword: "required", params: { missingProperty: "reason" }, message: "must have required property '" + "reason" + "'" };
+                if (vErrors === null) {
+                  vErrors = [err34];
+                } else {
+                  vErrors.push(err34);
+                }
+                errors++;
+              }
+              for (const key2 of Object.keys(data15)) {
+                if (!(key2 === "objectId" || key2 === "planName" || key2 === "issuer" || key2 === "reason")) {
+                  const err35 = { instancePath: instancePath + "/leftOut/" + i2, schemaPath: "#/properties/leftOut/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["objectId", "planName", "issuer", "reason"] }, message: "must NOT have additional properties" };
+                  if (vErrors === null) {
+                    vErrors = [err35];
+                  } else {
+                    vErrors.push(err35);
+                  }
+                  errors++;
+                }
+              }
+              if (data15.objectId !== undefined && func3.call(data15, "objectId")) {
+                if (typeof data15.objectId !== "string") {
+                  const err36 = { instancePath: instancePath + "/leftOut/" + i2 + "/objectId", schemaPath: "#/properties/leftOut/else/items/properties/objectId/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                  if (vErrors === null) {
+                    vErrors = [err36];
+                  } else {
+                    vErrors.push(err36);
+                  }
+                  errors++;
+                }
+              }
+              if (data15.planName !== undefined && func3.call(data15, "planName")) {
+                if (typeof data15.planName !== "string") {
+                  const err37 = { instancePath: instancePath + "/leftOut/" + i2 + "/planName", schemaPath: "#/properties/leftOut/else/items/properties/planName/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                  if (vErrors === null) {
+                    vErrors = [err37];
+                  } else {
+                    vErrors.push(err37);
+                  }
+                  errors++;
+                }
+              }
+              if (data15.issuer !== undefined && func3.call(data15, "issuer")) {
+                if (typeof data15.issuer !== "string") {
+                  const err38 = { instancePath: instancePath + "/leftOut/" + i2 + "/issuer", schemaPath: "#/properties/leftOut/else/items/properties/issuer/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                  if (vErrors === null) {
+                    vErrors = [err38];
+                  } else {
+                    vErrors.push(err38);
+                  }
+                  errors++;
+                }
+              }
+              if (data15.reason !== undefined && func3.call(data15, "reason")) {
+                let data19 = data15.reason;
+                if (typeof data19 !== "string") {
+                  const err39 = { instancePath: instancePath + "/leftOut/" + i2 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                  if (vErrors === null) {
+                    vErrors = [err39];
+                  } else {
+                    vErrors.push(err39);
+                  }
+                  errors++;
+                }
+                if (!(data19 === "needs-zip-code" || data19 === "unknown-rate" || data19 === "no-family-tier" || data19 === "missing-variant")) {
+                  const err40 = { instancePath: instancePath + "/leftOut/" + i2 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/enum", keyword: "enum", params: { allowedValues: schema300.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" };
+                  if (vErrors === null) {
+                    vErrors = [err40];
+                  } else {
+                    vErrors.push(err40);
+                  }
+                  errors++;
+                }
+              }
+            } else {
+              const err41 = { instancePath: instancePath + "/leftOut/" + i2, schemaPath: "#/properties/leftOut/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+              if (vErrors === null) {
+                vErrors = [err41];
+              } else {
+                vErrors.push(err41);
+              }
+              errors++;
+            }
+          }
+        }
+        var _valid0 = _errs35 === errors;
+        valid8 = _valid0;
+      }
+      if (!valid8) {
+        const err42 = { instancePath: instancePath + "/leftOut", schemaPath: "#/properties/leftOut/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err42];
+        } else {
+          vErrors.push(err42);
+        }
+        errors++;
+      }
+      if (Array.isArray(data14)) {
+        if (data14.length > 100) {
+          const err43 = { instancePath: instancePath + "/leftOut", schemaPath: "#/properties/leftOut/maxItems", keyword: "maxItems", params: { limit: 100 }, message: "must NOT have more than 100 items" };
+          if (vErrors === null) {
+            vErrors = [err43];
+          } else {
+            vErrors.push(err43);
+          }
+          errors++;
+        }
+      } else {
+        const err44 = { instancePath: instancePath + "/leftOut", schemaPath: "#/properties/leftOut/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err44];
+        } else {
+          vErrors.push(err44);
+        }
+        errors++;
+      }
+    }
+    if (data.leftOutTotal !== undefined && func3.call(data, "leftOutTotal")) {
+      let data20 = data.leftOutTotal;
+      if (!(typeof data20 == "number" && (!(data20 % 1) && !isNaN(data20)) && isFinite(data20))) {
+        const err45 = { instancePath: instancePath + "/leftOutTotal", schemaPath: "#/properties/leftOutTotal/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err45];
+        } else {
+          vErrors.push(err45);
+        }
+        errors++;
+      }
+    }
+    if (data.facets !== undefined && func3.call(data, "facets")) {
+      let data21 = data.facets;
+      if (data21 && typeof data21 == "object" && !Array.isArray(data21)) {
+        if (data21.metalLevel === undefined || !func3.call(data21, "metalLevel")) {
+          const err46 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/required", keyword: "required", params: { missingProperty: "metalLevel" }, message: "must have required property '" + "metalLevel" + "'" };
+          if (vErrors === null) {
+            vErrors = [err46];
+          } else {
+            vErrors.push(err46);
+          }
+          errors++;
+        }
+        if (data21.planType === undefined || !func3.call(data21, "planType")) {
+          const err47 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/required", keyword: "required", params: { missingProperty: "planType" }, message: "must have required property '" + "planType" + "'" };
+          if (vErrors === null) {
+            vErrors = [err47];
+          } else {
+            vErrors.push(err47);
+          }
+          errors++;
+        }
+        if (data21.issuer === undefined || !func3.call(data21, "issuer")) {
+          const err48 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/required", keyword: "required", params: { missingProperty: "issuer" }, message: "must have required property '" + "issuer" + "'" };
+          if (vErrors === null) {
+            vErrors = [err48];
+          } else {
+            vErrors.push(err48);
+          }
+          errors++;
+        }
+        if (data21.features === undefined || !func3.call(data21, "features")) {
+          const err49 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/required", keyword: "required", params: { missingProperty: "features" }, message: "must have required property '" + "features" + "'" };
+          if (vErrors === null) {
+            vErrors = [err49];
+          } else {
+            vErrors.push(err49);
+          }
+          errors++;
+        }
+        for (const key3 of Object.keys(data21)) {
+          if (!(key3 === "metalLevel" || key3 === "planType" || key3 === "issuer" || key3 === "features")) {
+            const err50 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key3, allowed: ["metalLevel", "planType", "issuer", "features"] }, message: "must NOT have additional properties" };
+            if (vErrors === null) {
+              vErrors = [err50];
+            } else {
+              vErrors.push(err50);
+            }
+            errors++;
+          }
+        }
+        if (data21.metalLevel !== undefined && func3.call(data21, "metalLevel")) {
+          let data22 = data21.metalLevel;
+          const _errs55 = errors;
+          let valid14 = true;
+          const _errs56 = errors;
+          if (Array.isArray(data22)) {
+            if (data22.length < 51) {
+              const err51 = {};
+              if (vErrors === null) {
+                vErrors = [err51];
+              } else {
+                vErrors.push(err51);
+              }
+              errors++;
+            }
+          }
+          var _valid1 = _errs56 === errors;
+          errors = _errs55;
+          if (vErrors !== null) {
+            if (_errs55) {
+              vErrors.length = _errs55;
+            } else {
+              vErrors = null;
+            }
+          }
+          if (!_valid1) {
+            const _errs57 = errors;
+            if (Array.isArray(data22)) {
+              const len3 = data22.length;
+              for (let i3 = 0;i3 < len3; i3++) {
+                let data23 = data22[i3];
+                if (data23 && typeof data23 == "object" && !Array.isArray(data23)) {
+                  if (data23.value === undefined || !func3.call(data23, "value")) {
+                    const err52 = { instancePath: instancePath + "/facets/metalLevel/" + i3, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" };
+                    if (vErrors === null) {
+                      vErrors = [err52];
+                    } else {
+                      vErrors.push(err52);
+                    }
+                    errors++;
+                  }
+                  if (data23.count === undefined || !func3.call(data23, "count")) {
+                    const err53 = { instancePath: instancePath + "/facets/metalLevel/" + i3, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" };
+                    if (vErrors === null) {
+                      vErrors = [err53];
+                    } else {
+                      vErrors.push(err53);
+                    }
+                    errors++;
+                  }
+                  for (const key4 of Object.keys(data23)) {
+                    if (!(key4 === "value" || key4 === "count")) {
+                      const err54 = { instancePath: instancePath + "/facets/metalLevel/" + i3, schemaPath: "#/$defs/FacetValues/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key4, allowed: ["value", "count"] }, message: "must NOT have additional properties" };
+                      if (vErrors === null) {
+                        vErrors = [err54];
+                      } else {
+                        vErrors.push(err54);
+                      }
+                      errors++;
+                    }
+                  }
+                  if (data23.value !== undefined && func3.call(data23, "value")) {
+                    if (typeof data23.value !== "string") {
+                      const err55 = { instancePath: instancePath + "/facets/metalLevel/" + i3 + "/value", schemaPath: "#/$defs/FacetValues/else/items/properties/value/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                      if (vErrors === null) {
+                        vErrors = [err55];
+                      } else {
+                        vErrors.push(err55);
+                      }
+                      errors++;
+                    }
+                  }
+                  if (data23.count !== undefined && func3.call(data23, "count")) {
+                    let data25 = data23.count;
+                    if (!(typeof data25 == "number" && (!(data25 % 1) && !isNaN(data25)) && isFinite(data25))) {
+                      const err56 = { instancePath: instancePath + "/facets/metalLevel/" + i3 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+                      if (vErrors === null) {
+                        vErrors = [err56];
+                      } else {
+                        vErrors.push(err56);
+                      }
+                      errors++;
+                    }
+                    if (typeof data25 == "number" && isFinite(data25)) {
+                      if (data25 < 1 || isNaN(data25)) {
+                        const err57 = { instancePath: instancePath + "/facets/metalLevel/" + i3 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
+                        if (vErrors === null) {
+                          vErrors = [err57];
+                        } else {
+                          vErrors.push(err57);
+                        }
+                        errors++;
+                      }
+                    }
+                  }
+                } else {
+                  const err58 = { instancePath: instancePath + "/facets/metalLevel/" + i3, schemaPath: "#/$defs/FacetValues/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+                  if (vErrors === null) {
+                    vErrors = [err58];
+                  } else {
+                    vErrors.push(err58);
+                  }
+                  errors++;
+                }
+              }
+            }
+            var _valid1 = _errs57 === errors;
+            valid14 = _valid1;
+          }
+          if (!valid14) {
+            const err59 = { instancePath: instancePath + "/facets/metalLevel", schemaPath: "#/$defs/FacetValues/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+            if (vErrors === null) {
+              vErrors = [err59];
+            } else {
+              vErrors.push(err59);
+            }
+            errors++;
+          }
+          if (Array.isArray(data22)) {
+            if (data22.length > 50) {
+              const err60 = { instancePath: instancePath + "/facets/metalLevel", schemaPath: "#/$defs/FacetValues/maxItems", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" };
+              if (vErrors === null) {
+                vErrors = [err60];
+              } else {
+                vErrors.push(err60);
+              }
+              errors++;
+            }
+          } else {
+            const err61 = { instancePath: instancePath + "/facets/metalLevel", schemaPath: "#/$defs/FacetValues/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+            if (vErrors === null) {
+              vErrors = [err61];
+            } else {
+              vErrors.push(err61);
+            }
+            errors++;
+          }
+        }
+        if (data21.planType !== undefined && func3.call(data21, "planType")) {
+          let data26 = data21.planType;
+          const _errs68 = errors;
+          let valid19 = true;
+          const _errs69 = errors;
+          if (Array.isArray(data26)) {
+            if (data26.length < 51) {
+              const err62 = {};
+              if (vErrors === null) {
+                vErrors = [err62];
+              } else {
+                vErrors.push(err62);
+              }
+              errors++;
+            }
+          }
+          var _valid2 = _errs69 === errors;
+          errors = _errs68;
+          if (vErrors !== null) {
+            if (_errs68) {
+              vErrors.length = _errs68;
+            } else {
+              vErrors = null;
+            }
+          }
+          if (!_valid2) {
+            const _errs70 = errors;
+            if (Array.isArray(data26)) {
+              const len4 = data26.length;
+              for (let i4 = 0;i4 < len4; i4++) {
+                let data27 = data26[i4];
+                if (data27 && typeof data27 == "object" && !Array.isArray(data27)) {
+                  if (data27.value === undefined || !func3.call(data27, "value")) {
+                    const err63 = { instancePath: instancePath + "/facets/planType/" + i4, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" };
+                    if (vErrors === null) {
+                      vErrors = [err63];
+                    } else {
+                      vErrors.push(err63);
+                    }
+                    errors++;
+                  }
+                  if (data27.count === undefined || !func3.call(data27, "count")) {
+                    const err64 = { instancePath: instancePath + "/facets/planType/" + i4, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" };
+                    if (vErrors === null) {
+                      vErrors = [err64];
+                    } else {
+                      vErrors.push(err64);
+                    }
+                    errors++;
+                  }
+                  for (const key5 of Object.keys(data27)) {
+                    if (!(key5 === "value" || key5 === "count")) {
+                      const err65 = { instancePath: instancePath + "/facets/planType/" + i4, schemaPath: "#/$defs/FacetValues/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key5, allowed: ["value", "count"] }, message: "must NOT have additional properties" };
+                      if (vErrors === null) {
+                        vErrors = [err65];
+                      } else {
+                        vErrors.push(err65);
+                      }
+                      errors++;
+                    }
+                  }
+                  if (data27.value !== undefined && func3.call(data27, "value")) {
+                    if (typeof data27.value !== "string") {
+                      const err66 = { instancePath: instancePath + "/facets/planType/" + i4 + "/value", schemaPath: "#/$defs/FacetValues/else/items/properties/value/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                      if (vErrors === null) {
+                        vErrors = [err66];
+                      } else {
+                        vErrors.push(err66);
+                      }
+                      errors++;
+                    }
+                  }
+                  if (data27.count !== undefined && func3.call(data27, "count")) {
+                    let data29 = data27.count;
+                    if (!(typeof data29 == "number" && (!(data29 % 1) && !isNaN(data29)) && isFinite(data29))) {
+                      const err67 = { instancePath: instancePath + "/facets/planType/" + i4 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+                      if (vErrors === null) {
+                        vErrors = [err67];
+                      } else {
+                        vErrors.push(err67);
+                      }
+                      errors++;
+                    }
+                    if (typeof data29 == "number" && isFinite(data29)) {
+                      if (data29 < 1 || isNaN(data29)) {
+                        const err68 = { instancePath: instancePath + "/facets/planType/" + i4 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
+                        if (vErrors === null) {
+                          vErrors = [err68];
+                        } else {
+                          vErrors.push(err68);
+                        }
+                        errors++;
+                      }
+                    }
+                  }
+                } else {
+                  const err69 = { instancePath: instancePath + "/facets/planType/" + i4, schemaPath: "#/$defs/FacetValues/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+                  if (vErrors === null) {
+                    vErrors = [err69];
+                  } else {
+                    vErrors.push(err69);
+                  }
+                  errors++;
+                }
+              }
+            }
+            var _valid2 = _errs70 === errors;
+            valid19 = _valid2;
+          }
+          if (!valid19) {
+            const err70 = { instancePath: instancePath + "/facets/planType", schemaPath: "#/$defs/FacetValues/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+            if (vErrors === null) {
+              vErrors = [err70];
+            } else {
+              vErrors.push(err70);
+            }
+            errors++;
+          }
+          if (Array.isArray(data26)) {
+            if (data26.length > 50) {
+              const err71 = { instancePath: instancePath + "/facets/planType", schemaPath: "#/$defs/FacetValues/maxItems", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" };
+              if (vErrors === null) {
+                vErrors = [err71];
+              } else {
+                vErrors.push(err71);
+              }
+              errors++;
+            }
+          } else {
+            const err72 = { instancePath: instancePath + "/facets/planType", schemaPath: "#/$defs/FacetValues/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+            if (vErrors === null) {
+              vErrors = [err72];
+            } else {
+              vErrors.push(err72);
+            }
+            errors++;
+          }
+        }
+        if (data21.issuer !== undefined && func3.call(data21, "issuer")) {
+          let data30 = data21.issuer;
+          const _errs81 = errors;
+          let valid24 = true;
+          const _errs82 = errors;
+          if (Array.isArray(data30)) {
+            if (data30.length < 51) {
+              const err73 = {};
+              if (vErrors === null) {
+                vErrors = [err73];
+              } else {
+                vErrors.push(err73);
+              }
+              errors++;
+            }
+          }
+          var _valid3 = _errs82 === errors;
+          errors = _errs81;
+          if (vErrors !== null) {
+            if (_errs81) {
+              vErrors.length = _errs81;
+            } else {
+              vErrors = null;
+            }
+          }
+          if (!_valid3) {
+            const _errs83 = errors;
+            if (Array.isArray(data30)) {
+              const len5 = data30.length;
+              for (let i5 = 0;i5 < len5; i5++) {
+                let data31 = data30[i5];
+                if (data31 && typeof data31 == "object" && !Array.isArray(data31)) {
+                  if (data31.value === undefined || !func3.call(data31, "value")) {
+                    const err74 = { instancePath: instancePath + "/facets/issuer/" + i5, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" };
+                    if (vErrors === null) {
+                      vErrors = [err74];
+                    } else {
+                      vErrors.push(err74);
+                    }
+                    errors++;
+                  }
+                  if (data31.count === undefined || !func3.call(data31, "count")) {
+                    const err75 = { instancePath: instancePath + "/facets/issuer/" + i5, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" };
+                    if (vErrors === null) {
+                      vErrors = [err75];
+                    } else {
+                      vErrors.push(err75);
+                    }
+                    errors++;
+                  }
+                  for (const key6 of Object.keys(data31)) {
+                    if (!(key6 === "value" || key6 === "count")) {
+                      const err76 = { instancePath: instancePath + "/facets/issuer/" + i5, schemaPath: "#/$defs/FacetValues/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key6, allowed: ["value", "count"] }, message: "must NOT have additional properties" };
+                      if (vErrors === null) {
+                        vErrors = [err76];
+                      } else {
+                        vErrors.push(err76);
+                      }
+                      errors++;
+                    }
+                  }
+                  if (data31.value !== undefined && func3.call(data31, "value")) {
+                    if (typeof data31.value !== "string") {
+                      const err77 = { instancePath: instancePath + "/facets/issuer/" + i5 + "/value", schemaPath: "#/$defs/FacetValues/else/items/properties/value/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                      if (vErrors === null) {
+                        vErrors = [err77];
+                      } else {
+                        vErrors.push(err77);
+                      }
+                      errors++;
+                    }
+                  }
+                  if (data31.count !== undefined && func3.call(data31, "count")) {
+                    let data33 = data31.count;
+                    if (!(typeof data33 == "number" && (!(data33 % 1) && !isNaN(data33)) && isFinite(data33))) {
+                      const err78 = { instancePath: instancePath + "/facets/issuer/" + i5 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+                      if (vErrors === null) {
+                        vErrors = [err78];
+                      } else {
+                        vErrors.push(err78);
+                      }
+                      errors++;
+                    }
+                    if (typeof data33 == "number" && isFinite(data33)) {
+                      if (data33 < 1 || isNaN(data33)) {
+                        const err79 = { instancePath: instancePath + "/facets/issuer/" + i5 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
+                        if (vErrors === null) {
+                          vErrors = [err79];
+                        } else {
+                          vErrors.push(err79);
+                        }
+                        errors++;
+                      }
+                    }
+                  }
+                } else {
+                  const err80 = { instancePath: instancePath + "/facets/issuer/" + i5, schemaPath: "#/$defs/FacetValues/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+                  if (vErrors === null) {
+                    vErrors = [err80];
+                  } else {
+                    vErrors.push(err80);
+                  }
+                  errors++;
+                }
+              }
+            }
+            var _valid3 = _errs83 === errors;
+            valid24 = _valid3;
+          }
+          if (!valid24) {
+            const err81 = { instancePath: instancePath + "/facets/issuer", schemaPath: "#/$defs/FacetValues/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+            if (vErrors === null) {
+              vErrors = [err81];
+            } else {
+              vErrors.push(err81);
+            }
+            errors++;
+          }
+          if (Array.isArray(data30)) {
+            if (data30.length > 50) {
+              const err82 = { instancePath: instancePath + "/facets/issuer", schemaPath: "#/$defs/FacetValues/maxItems", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" };
+              if (vErrors === null) {
+                vErrors = [err82];
+              } else {
+                vErrors.push(err82);
+              }
+              errors++;
+            }
+          } else {
+            const err83 = { instancePath: instancePath + "/facets/issuer", schemaPath: "#/$defs/FacetValues/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+            if (vErrors === null) {
+              vErrors = [err83];
+            } else {
+              vErrors.push(err83);
+            }
+            errors++;
+          }
+        }
+        if (data21.features !== undefined && func3.call(data21, "features")) {
+          let data34 = data21.features;
+          const _errs94 = errors;
+          let valid29 = true;
+          const _errs95 = errors;
+          if (Array.isArray(data34)) {
+            if (data34.length < 51) {
+              const err84 = {};
+              if (vErrors === null) {
+                vErrors = [err84];
+              } else {
+                vErrors.push(err84);
+              }
+              errors++;
+            }
+          }
+          var _valid4 = _errs95 === errors;
+          errors = _errs94;
+          if (vErrors !== null) {
+            if (_errs94) {
+              vErrors.length = _errs94;
+            } else {
+              vErrors = null;
+            }
+          }
+          if (!_valid4) {
+            const _errs96 = errors;
+            if (Array.isArray(data34)) {
+              const len6 = data34.length;
+              for (let i6 = 0;i6 < len6; i6++) {
+                let data35 = data34[i6];
+                if (data35 && typeof data35 == "object" && !Array.isArray(data35)) {
+                  if (data35.value === undefined || !func3.call(data35, "value")) {
+                    const err85 = { instancePath: instancePath + "/facets/features/" + i6, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" };
+                    if (vErrors === null) {
+                      vErrors = [err85];
+                    } else {
+                      vErrors.push(err85);
+                    }
+                    errors++;
+                  }
+                  if (data35.count === undefined || !func3.call(data35, "count")) {
+                    const err86 = { instancePath: instancePath + "/facets/features/" + i6, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" };
+                    if (vErrors === null) {
+                      vErrors = [err86];
+                    } else {
+                      vErrors.push(err86);
+                    }
+                    errors++;
+                  }
+                  for (const key7 of Object.keys(data35)) {
+                    if (!(key7 === "value" || key7 === "count")) {
+                      const err87 = { instancePath: instancePath + "/facets/features/" + i6, schemaPath: "#/$defs/FacetValues/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key7, allowed: ["value", "count"] }, message: "must NOT have additional properties" };
+                      if (vErrors === null) {
+                        vErrors = [err87];
+                      } else {
+                        vErrors.push(err87);
+                      }
+                      errors++;
+                    }
+                  }
+                  if (data35.value !== undefined && func3.call(data35, "value")) {
+                    if (typeof data35.value !== "string") {
+                      const err88 = { instancePath: instancePath + "/facets/features/" + i6 + "/value", schemaPath: "#/$defs/FacetValues/else/items/properties/value/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                      if (vErrors === null) {
+                        vErrors = [err88];
+                      } else {
+                        vErrors.push(err88);
+                      }
+                      errors++;
+                    }
+                  }
+                  if (data35.count !== undefined && func3.call(data35, "count")) {
+                    let data37 = data35.count;
+                    if (!(typeof data37 == "number" && (!(data37 % 1) && !isNaN(data37)) && isFinite(data37))) {
+                      const err89 = { instancePath: instancePath + "/facets/features/" + i6 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+                      if (vErrors === null) {
+                        vErrors = [err89];
+                      } else {
+                        vErrors.push(err89);
+                      }
+                      errors++;
+                    }
+                    if (typeof data37 == "number" && isFinite(data37)) {
+                      if (data37 < 1 || isNaN(data37)) {
+                        const err90 = { instancePath: instancePath + "/facets/features/" + i6 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
+                        if (vErrors === null) {
+                          vErrors = [err90];
+                        } else {
+                          vErrors.push(err90);
+                        }
+                        errors++;
+                      }
+                    }
+                  }
+                } else {
+                  const err91 = { instancePath: instancePath + "/facets/features/" + i6, schemaPath: "#/$defs/FacetValues/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+                  if (vErrors === null) {
+                    vErrors = [err91];
+                  } else {
+                    vErrors.push(err91);
+                  }
+                  errors++;
+                }
+              }
+            }
+            var _valid4 = _errs96 === errors;
+            valid29 = _valid4;
+          }
+          if (!valid29) {
+            const err92 = { instancePath: instancePath + "/facets/features", schemaPath: "#/$defs/FacetValues/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+            if (vErrors === null) {
+              vErrors = [err92];
+            } else {
+              vErrors.push(err92);
+            }
+            errors++;
+          }
+          if (Array.isArray(data34)) {
+            if (data34.length > 50) {
+              const err93 = { instancePath: instancePath + "/facets/features", schemaPath: "#/$defs/FacetValues/maxItems", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" };
+              if (vErrors === null) {
+                vErrors = [err93];
+              } else {
+                vErrors.push(err93);
+              }
+              errors++;
+            }
+          } else {
+            const err94 = { instancePath: instancePath + "/facets/features", schemaPath: "#/$defs/FacetValues/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+            if (vErrors === null) {
+              vErrors = [err94];
+            } else {
+              vErrors.push(err94);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err95 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+        if (vErrors === null) {
+          vErrors = [err95];
+        } else {
+          vErrors.push(err95);
+        }
+        errors++;
+      }
+    }
+    if (data.careYears !== undefined && func3.call(data, "careYears")) {
+      let data38 = data.careYears;
+      if (Array.isArray(data38)) {
+        const len7 = data38.length;
+        for (let i7 = 0;i7 < len7; i7++) {
+          let data39 = data38[i7];
+          if (data39 && typeof data39 == "object" && !Array.isArray(data39)) {
+            if (data39.name === undefined || !func3.call(data39, "name")) {
+              const err96 = { instancePath: instancePath + "/careYears/" + i7, schemaPath: "#/properties/careYears/items/required", keyword: "required", params: { missingProperty: "name" }, message: "must have required property '" + "name" + "'" };
+              if (vErrors === null) {
+                vErrors = [err96];
+              } else {
+                vErrors.push(err96);
+              }
+              errors++;
+            }
+            if (data39.label === undefined || !func3.call(data39, "label")) {
+              const err97 = { instancePath: instancePath + "/careYears/" + i7, schemaPath: "#/properties/careYears/items/required", keyword: "required", params: { missingProperty: "label" }, message: "must have required property '" + "label" + "'" };
+              if (vErrors === null) {
+                vErrors = [err97];
+              } else {
+                vErrors.push(err97);
+              }
+              errors++;
+            }
+            if (data39.care === undefined || !func3.call(data39, "care")) {
+              const err98 = { instancePath: instancePath + "/careYears/" + i7, schemaPath: "#/properties/careYears/items/required", keyword: "required", params: { missingProperty: "care" }, message: "must have required property '" + "care" + "'" };
+              if (vErrors === null) {
+                vErrors = [err98];
+              } else {
+                vErrors.push(err98);
+              }
+              errors++;
+            }
+            for (const key8 of Object.keys(data39)) {
+              if (!(key8 === "name" || key8 === "label" || key8 === "care")) {
+                const err99 = { instancePath: instancePath + "/careYears/" + i7, schemaPath: "#/properties/careYears/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key8, allowed: ["name", "label", "care"] }, message: "must NOT have additional properties" };
+                if (vErrors === null) {
+                  vErrors = [err99];
+                } else {
+                  vErrors.push(err99);
+                }
+                errors++;
+              }
+            }
+            if (data39.name !== undefined && func3.call(data39, "name")) {
+              if (typeof data39.name !== "string") {
+                const err100 = { instancePath: instancePath + "/careYears/" + i7 + "/name", schemaPath: "#/properties/careYears/items/properties/name/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err100];
+                } else {
+                  vErrors.push(err100);
+                }
+                errors++;
+              }
+            }
+            if (data39.label !== undefined && func3.call(data39, "label")) {
+              if (typeof data39.label !== "string") {
+                const err101 = { instancePath: instancePath + "/careYears/" + i7 + "/label", schemaPath: "#/properties/careYears/items/properties/label/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err101];
+                } else {
+                  vErrors.push(err101);
+                }
+                errors++;
+              }
+            }
+            if (data39.care !== undefined && func3.call(data39, "care")) {
+              let data42 = data39.care;
+              if (Array.isArray(data42)) {
+                const len8 = data42.length;
+                for (let i8 = 0;i8 < len8; i8++) {
+                  if (!validate137(data42[i8], { instancePath: instancePath + "/careYears/" + i7 + "/care/" + i8, parentData: data42, parentDataProperty: i8, rootData, dynamicAnchors })) {
+                    vErrors = vErrors === null ? validate137.errors : append(vErrors, validate137.errors);
+                    errors = vErrors.length;
+                  }
+                }
+              } else {
+                const err102 = { instancePath: instancePath + "/careYears/" + i7 + "/care", schemaPath: "#/properties/careYears/items/properties/care/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+                if (vErrors === null) {
+                  vErrors = [err102];
+                } else {
+                  vErrors.push(err102);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err103 = { instancePath: instancePath + "/careYears/" + i7, schemaPath: "#/properties/careYears/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            if (vErrors === null) {
+              vErrors = [err103];
+            } else {
+              vErrors.push(err103);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err104 = { instancePath: instancePath + "/careYears", schemaPath: "#/properties/careYears/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err104];
+        } else {
+          vErrors.push(err104);
+        }
+        errors++;
+      }
+    }
+    if (data.defaultPrices !== undefined && func3.call(data, "defaultPrices")) {
+      let data44 = data.defaultPrices;
+      if (Array.isArray(data44)) {
+        const len9 = data44.length;
+        for (let i9 = 0;i9 < len9; i9++) {
+          let data45 = data44[i9];
+          if (data45 && typeof data45 == "object" && !Array.isArray(data45)) {
+            if (data45.service === undefined || !func3.call(data45, "service")) {
+              const err105 = { instancePath: instancePath + "/defaultPrices/" + i9, schemaPath: "#/properties/defaultPrices/items/required", keyword: "required", params: { missingProperty: "service" }, message: "must have required property '" + "service" + "'" };
+              if (vErrors === null) {
+                vErrors = [err105];
+              } else {
+                vErrors.push(err105);
+              }
+              errors++;
+            }
+            if (data45.name === undefined || !func3.call(data45, "name")) {
+              const err106 = { instancePath: instancePath + "/defaultPrices/" + i9, schemaPath: "#/properties/defaultPrices/items/required", keyword: "required", params: { missingProperty: "name" }, message: "must have required property '" + "name" + "'" };
+              if (vErrors === null) {
+                vErrors = [err106];
+              } else {
+                vErrors.push(err106);
+              }
+              errors++;
+            }
+            if (data45.price === undefined || !func3.call(data45, "price")) {
+              const err107 = { instancePath: instancePath + "/defaultPrices/" + i9, schemaPath: "#/properties/defaultPrices/items/required", keyword: "required", params: { missingProperty: "price" }, message: "must have required property '" + "price" + "'" };
+              if (vErrors === null) {
+                vErrors = [err107];
+              } else {
+                vErrors.push(err107);
+              }
+              errors++;
+            }
+            for (const key9 of Object.keys(data45)) {
+              if (!(key9 === "service" || key9 === "name" || key9 === "price")) {
+                const err108 = { instancePath: instancePath + "/defaultPrices/" + i9, schemaPath: "#/properties/defaultPrices/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key9, allowed: ["service", "name", "price"] }, message: "must NOT have additional properties" };
+                if (vErrors === null) {
+                  vErrors = [err108];
+                } else {
+                  vErrors.push(err108);
+                }
+                errors++;
+              }
+            }
+            if (data45.service !== undefined && func3.call(data45, "service")) {
+              if (typeof data45.service !== "string") {
+                const err109 = { instancePath: instancePath + "/defaultPrices/" + i9 + "/service", schemaPath: "#/properties/defaultPrices/items/properties/service/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err109];
+                } else {
+                  vErrors.push(err109);
+                }
+                errors++;
+              }
+            }
+            if (data45.name !== undefined && func3.call(data45, "name")) {
+              if (typeof data45.name !== "string") {
+                const err110 = { instancePath: instancePath + "/defaultPrices/" + i9 + "/name", schemaPath: "#/properties/defaultPrices/items/properties/name/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err110];
+                } else {
+                  vErrors.push(err110);
+                }
+                errors++;
+              }
+            }
+            if (data45.price !== undefined && func3.call(data45, "price")) {
+              let data48 = data45.price;
+              if (typeof data48 == "number" && isFinite(data48)) {
+                if (data48 < 0 || isNaN(data48)) {
+                  const err111 = { instancePath: instancePath + "/defaultPrices/" + i9 + "/price", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+                  if (vErrors === null) {
+                    vErrors = [err111];
+                  } else {
+                    vErrors.push(err111);
+                  }
+                  errors++;
+                }
+              } else {
+                const err112 = { instancePath: instancePath + "/defaultPrices/" + i9 + "/price", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+                if (vErrors === null) {
+                  vErrors = [err112];
+                } else {
+                  vErrors.push(err112);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err113 = { instancePath: instancePath + "/defaultPrices/" + i9, schemaPath: "#/properties/defaultPrices/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            if (vErrors === null) {
+              vErrors = [err113];
+            } else {
+              vErrors.push(err113);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err114 = { instancePath: instancePath + "/defaultPrices", schemaPath: "#/properties/defaultPrices/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err114];
+        } else {
+          vErrors.push(err114);
+        }
+        errors++;
+      }
+    }
+    if (data.assumptions !== undefined && func3.call(data, "assumptions")) {
+      let data49 = data.assumptions;
+      if (Array.isArray(data49)) {
+        const len10 = data49.length;
+        for (let i10 = 0;i10 < len10; i10++) {
+          let data50 = data49[i10];
+          if (data50 && typeof data50 == "object" && !Array.isArray(data50)) {
+            if (data50.code === undefined || !func3.call(data50, "code")) {
+              const err115 = { instancePath: instancePath + "/assumptions/" + i10, schemaPath: "#/$defs/Note/required", keyword: "required", params: { missingProperty: "code" }, message: "must have required property '" + "code" + "'" };
+              if (vErrors === null) {
+                vErrors = [err115];
+              } else {
+                vErrors.push(err115);
+              }
+              errors++;
+            }
+            if (data50.text === undefined || !func3.call(data50, "text")) {
+              const err116 = { instancePath: instancePath + "/assumptions/" + i10, schemaPath: "#/$defs/Note/required", keyword: "required", params: { missingProperty: "text" }, message: "must have required property '" + "text" + "'" };
+              if (vErrors === null) {
+                vErrors = [err116];
+              } else {
+                vErrors.push(err116);
+              }
+              errors++;
+            }
+            for (const key10 of Object.keys(data50)) {
+              if (!(key10 === "code" || key10 === "text")) {
+                const err117 = { instancePath: instancePath + "/assumptions/" + i10, schemaPath: "#/$defs/Note/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key10, allowed: ["code", "text"] }, message: "must NOT have additional properties" };
+                if (vErrors === null) {
+                  vErrors = [err117];
+                } else {
+                  vErrors.push(err117);
+                }
+                errors++;
+              }
+            }
+            if (data50.code !== undefined && func3.call(data50, "code")) {
+              if (typeof data50.code !== "string") {
+                const err118 = { instancePath: instancePath + "/assumptions/" + i10 + "/code", schemaPath: "#/$defs/Note/properties/code/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err118];
+                } else {
+                  vErrors.push(err118);
+                }
+                errors++;
+              }
+            }
+            if (data50.text !== undefined && func3.call(data50, "text")) {
+              if (typeof data50.text !== "string") {
+                const err119 = { instancePath: instancePath + "/assumptions/" + i10 + "/text", schemaPath: "#/$defs/Note/properties/text/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err119];
+                } else {
+                  vErrors.push(err119);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err120 = { instancePath: instancePath + "/assumptions/" + i10, schemaPath: "#/$defs/Note/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            if (vErrors === null) {
+              vErrors = [err120];
+            } else {
+              vErrors.push(err120);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err121 = { instancePath: instancePath + "/assumptions", schemaPath: "#/properties/assumptions/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err121];
+        } else {
+          vErrors.push(err121);
+        }
+        errors++;
+      }
+    }
+    if (data.disclaimer !== undefined && func3.call(data, "disclaimer")) {
+      if (typeof data.disclaimer !== "string") {
+        const err122 = { instancePath: instancePath + "/disclaimer", schemaPath: "#/properties/disclaimer/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err122];
+        } else {
+          vErrors.push(err122);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err123 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    if (vErrors === null) {
+      vErrors = [err123];
+    } else {
+      vErrors.push(err123);
+    }
+    errors++;
+  }
+  validate1075.errors = vErrors;
+  return errors === 0;
+}
+validate1075.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1074(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const evaluated0 = validate1074.evaluated;
+  if (evaluated0.dynamicProps) {
+    evaluated0.props = undefined;
+  }
+  if (evaluated0.dynamicItems) {
+    evaluated0.items = undefined;
+  }
+  if (!validate1075(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1075.errors : append(vErrors, validate1075.errors);
+    errors = vErrors.length;
+  }
+  validate1074.errors = vErrors;
+  return errors === 0;
+}
+validate1074.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkQuoteRequest = validate1080;
+var schema264 = { type: "object", additionalProperties: false, required: ["people"], properties: { planYear: { type: "integer", minimum: 1900, maximum: 2999 }, effectiveDate: { $ref: "#/$defs/Day" }, county: { $ref: "#/$defs/County" }, zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, org: { $ref: "#/$defs/Org" }, income: { type: "number", minimum: 0, maximum: 1e8 }, householdSize: { type: "integer", minimum: 1, maximum: 50 }, people: { type: "array", minItems: 1, maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/QuotePerson" } } }, benchmark: { $ref: "#/$defs/MonthlyPrice" }, credit: { $ref: "#/$defs/MonthlyPrice" }, hasCatastrophicExemption: { type: "boolean" }, coverage: { type: "string", enum: ["medical", "dental"] }, market: { type: "string", enum: ["individual", "small-group"] }, exchange: { type: "string", enum: ["on", "off", "any"] }, filter: { type: "object", additionalProperties: false, properties: { metalLevel: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/Words" } } }, planType: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/Words" } } }, issuer: { type: "array", maxItems: 50, if: { minItems: 51 }, else: { items: { $ref: "#/$defs/Words" } } }, objectId: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ObjectId" } } }, deductibleMax: { $ref: "#/$defs/Dollars" }, netPremiumMax: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" } } }, services: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ServiceCode" } } }, sort: { type: "string", enum: ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit"] }, offset: { type: "integer", minimum: 0, maximum: 1e5 }, limit: { type: "integer", minimum: 0, maximum: 200 }, include: { type: "array", maxItems: 2, if: { minItems: 3 }, else: { items: { type: "string", enum: ["facets", "careYears"] } } } } };
+var schema268 = { type: "object", additionalProperties: false, required: ["age"], properties: { age: { type: "integer", minimum: 0, maximum: 120 }, usesTobacco: { type: "boolean" }, isTribalMember: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] }, program: { $ref: "#/$defs/Program" }, careYear: { $ref: "#/$defs/CareYearName" }, care: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { $ref: "#/$defs/Care" } } } } };
+var schema270 = { type: "string", enum: ["low", "medium", "high", "diabetes", "birth"] };
+function validate136(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const evaluated0 = validate136.evaluated;
+  if (evaluated0.dynamicProps) {
+    evaluated0.props = undefined;
+  }
+  if (evaluated0.dynamicItems) {
+    evaluated0.items = undefined;
+  }
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.age === undefined || !func3.call(data, "age")) {
+      const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "age" }, message: "must have required property '" + "age" + "'" };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "age" || key0 === "usesTobacco" || key0 === "isTribalMember" || key0 === "relationship" || key0 === "program" || key0 === "careYear" || key0 === "care")) {
+        const err1 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["age", "usesTobacco", "isTribalMember", "relationship", "program", "careYear", "care"] }, message: "must NOT have additional properties" };
+        if (vErrors === null) {
+          vErrors = [err1];
+        } else {
+          vErrors.push(err1);
+        }
+        errors++;
+      }
+    }
+    if (data.age !== undefined && func3.call(data, "age")) {
+      let data0 = data.age;
+      if (!(typeof data0 == "number" && (!(data0 % 1) && !isNaN(data0)) && isFinite(data0))) {
+        const err2 = { instancePath: instancePath + "/age", schemaPath: "#/properties/age/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err2];
+        } else {
+          vErrors.push(err2);
+        }
+        errors++;
+      }
+      if (typeof data0 == "number" && isFinite(data0)) {
+        if (data0 > 120 || isNaN(data0)) {
+          const err3 = { instancePath: instancePath + "/age", schemaPath: "#/properties/age/maximum", keyword: "maximum", params: { comparison: "<=", limit: 120 }, message: "must be <= 120" };
+          if (vErrors === null) {
+            vErrors = [err3];
+          } else {
+            vErrors.push(err3);
+          }
+          errors++;
+        }
+        if (data0 < 0 || isNaN(data0)) {
+          const err4 = { instancePath: instancePath + "/age", schemaPath: "#/properties/age/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err4];
+          } else {
+            vErrors.push(err4);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.usesTobacco !== undefined && func3.call(data, "usesTobacco")) {
+      if (typeof data.usesTobacco !== "boolean") {
+        const err5 = { instancePath: instancePath + "/usesTobacco", schemaPath: "#/properties/usesTobacco/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err5];
+        } else {
+          vErrors.push(err5);
+        }
+        errors++;
+      }
+    }
+    if (data.isTribalMember !== undefined && func3.call(data, "isTribalMember")) {
+      if (typeof data.isTribalMember !== "boolean") {
+        const err6 = { instancePath: instancePath + "/isTribalMember", schemaPath: "#/properties/isTribalMember/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err6];
+        } else {
+          vErrors.push(err6);
+        }
+        errors++;
+      }
+    }
+    if (data.relationship !== undefined && func3.call(data, "relationship")) {
+      let data3 = data.relationship;
+      if (typeof data3 !== "string") {
+        const err7 = { instancePath: instancePath + "/relationship", schemaPath: "#/properties/relationship/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err7];
+        } else {
+          vErrors.push(err7);
+        }
+        errors++;
+      }
+      if (!(data3 === "self" || data3 === "spouse" || data3 === "dependent")) {
+        const err8 = { instancePath: instancePath + "/relationship", schemaPath: "#/properties/relationship/enum", keyword: "enum", params: { allowedValues: schema268.properties.relationship.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err8];
+        } else {
+          vErrors.push(err8);
+        }
+        errors++;
+      }
+    }
+    if (data.program !== undefined && func3.call(data, "program")) {
+      let data4 = data.program;
+      if (typeof data4 !== "string") {
+        const err9 = { instancePath: instancePath + "/program", schemaPath: "#/$defs/Program/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err9];
+        } else {
+          vErrors.push(err9);
+        }
+        errors++;
+      }
+      if (!(data4 === "none" || data4 === "medicaid" || data4 === "medicaid-or-chip" || data4 === "medicare" || data4 === "state-program")) {
+        const err10 = { instancePath: instancePath + "/program", schemaPath: "#/$defs/Program/enum", keyword: "enum", params: { allowedValues: schema269.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err10];
+        } else {
+          vErrors.push(err10);
+        }
+        errors++;
+      }
+    }
+    if (data.careYear !== undefined && func3.call(data, "careYear")) {
+      let data5 = data.careYear;
+      if (typeof data5 !== "string") {
+        const err11 = { instancePath: instancePath + "/careYear", schemaPath: "#/$defs/CareYearName/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err11];
+        } else {
+          vErrors.push(err11);
+        }
+        errors++;
+      }
+      if (!(data5 === "low" || data5 === "medium" || data5 === "high" || data5 === "diabetes" || data5 === "birth")) {
+        const err12 = { instancePath: instancePath + "/careYear", schemaPath: "#/$defs/CareYearName/enum", keyword: "enum", params: { allowedValues: schema270.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err12];
+        } else {
+          vErrors.push(err12);
+        }
+        errors++;
+      }
+    }
+    if (data.care !== undefined && func3.call(data, "care")) {
+      let data6 = data.care;
+      const _errs18 = errors;
+      let valid3 = true;
+      const _errs19 = errors;
+      if (Array.isArray(data6)) {
+        if (data6.length < 101) {
+          const err13 = {};
+          if (vErrors === null) {
+            vErrors = [err13];
+          } else {
+            vErrors.push(err13);
+          }
+          errors++;
+        }
+      }
+      var _valid0 = _errs19 === errors;
+      errors = _errs18;
+      if (vErrors !== null) {
+        if (_errs18) {
+          vErrors.length = _errs18;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs20 = errors;
+        if (Array.isArray(data6)) {
+          const len0 = data6.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            if (!validate137(data6[i0], { instancePath: instancePath + "/care/" + i0, parentData: data6, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate137.errors : append(vErrors, validate137.errors);
+              errors = vErrors.length;
+            }
+          }
+        }
+        var _valid0 = _errs20 === errors;
+        valid3 = _valid0;
+      }
+      if (!valid3) {
+        const err14 = { instancePath: instancePath + "/care", schemaPath: "#/properties/care/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err14];
+        } else {
+          vErrors.push(err14);
+        }
+        errors++;
+      }
+      if (Array.isArray(data6)) {
+        if (data6.length > 100) {
+          const err15 = { instancePath: instancePath + "/care", schemaPath: "#/properties/care/maxItems", keyword: "maxItems", params: { limit: 100 }, message: "must NOT have more than 100 items" };
+          if (vErrors === null) {
+            vErrors = [err15];
+          } else {
+            vErrors.push(err15);
+          }
+          errors++;
+        }
+      } else {
+        const err16 = { instancePath: instancePath + "/care", schemaPath: "#/properties/care/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
           vErrors = [err16];
         } else {
@@ -17203,34 +20750,1309 @@ function validate1038(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1038.errors = vErrors;
+  validate136.errors = vErrors;
   return errors === 0;
 }
-validate1038.evaluated = { props: { type: true, title: true, status: true, detail: true, instance: true, owner: true, errors: true }, dynamicProps: false, dynamicItems: false };
-function validate1037(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate136.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1081(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1037.evaluated;
+  const evaluated0 = validate1081.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1038(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1038.errors : append(vErrors, validate1038.errors);
-    errors = vErrors.length;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.people === undefined || !func3.call(data, "people")) {
+      const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "people" }, message: "must have required property '" + "people" + "'" };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!func3.call(schema264.properties, key0)) {
+        const err1 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planYear", "effectiveDate", "county", "zipCode", "org", "income", "householdSize", "people", "benchmark", "credit", "hasCatastrophicExemption", "coverage", "market", "exchange", "filter", "services", "sort", "offset", "limit", "include"] }, message: "must NOT have additional properties" };
+        if (vErrors === null) {
+          vErrors = [err1];
+        } else {
+          vErrors.push(err1);
+        }
+        errors++;
+      }
+    }
+    if (data.planYear !== undefined && func3.call(data, "planYear")) {
+      let data0 = data.planYear;
+      if (!(typeof data0 == "number" && (!(data0 % 1) && !isNaN(data0)) && isFinite(data0))) {
+        const err2 = { instancePath: instancePath + "/planYear", schemaPath: "#/properties/planYear/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err2];
+        } else {
+          vErrors.push(err2);
+        }
+        errors++;
+      }
+      if (typeof data0 == "number" && isFinite(data0)) {
+        if (data0 > 2999 || isNaN(data0)) {
+          const err3 = { instancePath: instancePath + "/planYear", schemaPath: "#/properties/planYear/maximum", keyword: "maximum", params: { comparison: "<=", limit: 2999 }, message: "must be <= 2999" };
+          if (vErrors === null) {
+            vErrors = [err3];
+          } else {
+            vErrors.push(err3);
+          }
+          errors++;
+        }
+        if (data0 < 1900 || isNaN(data0)) {
+          const err4 = { instancePath: instancePath + "/planYear", schemaPath: "#/properties/planYear/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1900 }, message: "must be >= 1900" };
+          if (vErrors === null) {
+            vErrors = [err4];
+          } else {
+            vErrors.push(err4);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.effectiveDate !== undefined && func3.call(data, "effectiveDate")) {
+      let data1 = data.effectiveDate;
+      if (typeof data1 === "string") {
+        if (!pattern17.test(data1)) {
+          const err5 = { instancePath: instancePath + "/effectiveDate", schemaPath: "#/$defs/Day/pattern", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' };
+          if (vErrors === null) {
+            vErrors = [err5];
+          } else {
+            vErrors.push(err5);
+          }
+          errors++;
+        }
+      } else {
+        const err6 = { instancePath: instancePath + "/effectiveDate", schemaPath: "#/$defs/Day/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err6];
+        } else {
+          vErrors.push(err6);
+        }
+        errors++;
+      }
+    }
+    if (data.county !== undefined && func3.call(data, "county")) {
+      let data2 = data.county;
+      if (typeof data2 === "string") {
+        if (data2.length > 5 && func0(data2) > 5) {
+          const err7 = { instancePath: instancePath + "/county", schemaPath: "#/$defs/County/maxLength", keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" };
+          if (vErrors === null) {
+            vErrors = [err7];
+          } else {
+            vErrors.push(err7);
+          }
+          errors++;
+        }
+        if (data2.length < 10 && func0(data2) < 5) {
+          const err8 = { instancePath: instancePath + "/county", schemaPath: "#/$defs/County/minLength", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" };
+          if (vErrors === null) {
+            vErrors = [err8];
+          } else {
+            vErrors.push(err8);
+          }
+          errors++;
+        }
+        if (!pattern29.test(data2)) {
+          const err9 = { instancePath: instancePath + "/county", schemaPath: "#/$defs/County/pattern", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' };
+          if (vErrors === null) {
+            vErrors = [err9];
+          } else {
+            vErrors.push(err9);
+          }
+          errors++;
+        }
+      } else {
+        const err10 = { instancePath: instancePath + "/county", schemaPath: "#/$defs/County/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err10];
+        } else {
+          vErrors.push(err10);
+        }
+        errors++;
+      }
+    }
+    if (data.zipCode !== undefined && func3.call(data, "zipCode")) {
+      let data3 = data.zipCode;
+      if (typeof data3 === "string") {
+        if (data3.length > 5 && func0(data3) > 5) {
+          const err11 = { instancePath: instancePath + "/zipCode", schemaPath: "#/properties/zipCode/maxLength", keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" };
+          if (vErrors === null) {
+            vErrors = [err11];
+          } else {
+            vErrors.push(err11);
+          }
+          errors++;
+        }
+        if (data3.length < 10 && func0(data3) < 5) {
+          const err12 = { instancePath: instancePath + "/zipCode", schemaPath: "#/properties/zipCode/minLength", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" };
+          if (vErrors === null) {
+            vErrors = [err12];
+          } else {
+            vErrors.push(err12);
+          }
+          errors++;
+        }
+        if (!pattern29.test(data3)) {
+          const err13 = { instancePath: instancePath + "/zipCode", schemaPath: "#/properties/zipCode/pattern", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' };
+          if (vErrors === null) {
+            vErrors = [err13];
+          } else {
+            vErrors.push(err13);
+          }
+          errors++;
+        }
+      } else {
+        const err14 = { instancePath: instancePath + "/zipCode", schemaPath: "#/properties/zipCode/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err14];
+        } else {
+          vErrors.push(err14);
+        }
+        errors++;
+      }
+    }
+    if (data.org !== undefined && func3.call(data, "org")) {
+      let data4 = data.org;
+      if (typeof data4 === "string") {
+        if (data4.length > 255 && func0(data4) > 255) {
+          const err15 = { instancePath: instancePath + "/org", schemaPath: "#/$defs/Org/maxLength", keyword: "maxLength", params: { limit: 255 }, message: "must NOT have more than 255 characters" };
+          if (vErrors === null) {
+            vErrors = [err15];
+          } else {
+            vErrors.push(err15);
+          }
+          errors++;
+        }
+        if (data4.length < 2 && func0(data4) < 1) {
+          const err16 = { instancePath: instancePath + "/org", schemaPath: "#/$defs/Org/minLength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" };
+          if (vErrors === null) {
+            vErrors = [err16];
+          } else {
+            vErrors.push(err16);
+          }
+          errors++;
+        }
+        if (!pattern5.test(data4)) {
+          const err17 = { instancePath: instancePath + "/org", schemaPath: "#/$defs/Org/pattern", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' };
+          if (vErrors === null) {
+            vErrors = [err17];
+          } else {
+            vErrors.push(err17);
+          }
+          errors++;
+        }
+      } else {
+        const err18 = { instancePath: instancePath + "/org", schemaPath: "#/$defs/Org/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err18];
+        } else {
+          vErrors.push(err18);
+        }
+        errors++;
+      }
+    }
+    if (data.income !== undefined && func3.call(data, "income")) {
+      let data5 = data.income;
+      if (typeof data5 == "number" && isFinite(data5)) {
+        if (data5 > 1e8 || isNaN(data5)) {
+          const err19 = { instancePath: instancePath + "/income", schemaPath: "#/properties/income/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e8 }, message: "must be <= 100000000" };
+          if (vErrors === null) {
+            vErrors = [err19];
+          } else {
+            vErrors.push(err19);
+          }
+          errors++;
+        }
+        if (data5 < 0 || isNaN(data5)) {
+          const err20 = { instancePath: instancePath + "/income", schemaPath: "#/properties/income/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err20];
+          } else {
+            vErrors.push(err20);
+          }
+          errors++;
+        }
+      } else {
+        const err21 = { instancePath: instancePath + "/income", schemaPath: "#/properties/income/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err21];
+        } else {
+          vErrors.push(err21);
+        }
+        errors++;
+      }
+    }
+    if (data.householdSize !== undefined && func3.call(data, "householdSize")) {
+      let data6 = data.householdSize;
+      if (!(typeof data6 == "number" && (!(data6 % 1) && !isNaN(data6)) && isFinite(data6))) {
+        const err22 = { instancePath: instancePath + "/householdSize", schemaPath: "#/properties/householdSize/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err22];
+        } else {
+          vErrors.push(err22);
+        }
+        errors++;
+      }
+      if (typeof data6 == "number" && isFinite(data6)) {
+        if (data6 > 50 || isNaN(data6)) {
+          const err23 = { instancePath: instancePath + "/householdSize", schemaPath: "#/properties/householdSize/maximum", keyword: "maximum", params: { comparison: "<=", limit: 50 }, message: "must be <= 50" };
+          if (vErrors === null) {
+            vErrors = [err23];
+          } else {
+            vErrors.push(err23);
+          }
+          errors++;
+        }
+        if (data6 < 1 || isNaN(data6)) {
+          const err24 = { instancePath: instancePath + "/householdSize", schemaPath: "#/properties/householdSize/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
+          if (vErrors === null) {
+            vErrors = [err24];
+          } else {
+            vErrors.push(err24);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.people !== undefined && func3.call(data, "people")) {
+      let data7 = data.people;
+      const _errs21 = errors;
+      let valid4 = true;
+      const _errs22 = errors;
+      if (Array.isArray(data7)) {
+        if (data7.length < 21) {
+          const err25 = {};
+          if (vErrors === null) {
+            vErrors = [err25];
+          } else {
+            vErrors.push(err25);
+          }
+          errors++;
+        }
+      }
+      var _valid0 = _errs22 === errors;
+      errors = _errs21;
+      if (vErrors !== null) {
+        if (_errs21) {
+          vErrors.length = _errs21;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs23 = errors;
+        if (Array.isArray(data7)) {
+          const len0 = data7.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            if (!validate136(data7[i0], { instancePath: instancePath + "/people/" + i0, parentData: data7, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate136.errors : append(vErrors, validate136.errors);
+              errors = vErrors.length;
+            }
+          }
+        }
+        var _valid0 = _errs23 === errors;
+        valid4 = _valid0;
+      }
+      if (!valid4) {
+        const err26 = { instancePath: instancePath + "/people", schemaPath: "#/properties/people/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err26];
+        } else {
+          vErrors.push(err26);
+        }
+        errors++;
+      }
+      if (Array.isArray(data7)) {
+        if (data7.length > 20) {
+          const err27 = { instancePath: instancePath + "/people", schemaPath: "#/properties/people/maxItems", keyword: "maxItems", params: { limit: 20 }, message: "must NOT have more than 20 items" };
+          if (vErrors === null) {
+            vErrors = [err27];
+          } else {
+            vErrors.push(err27);
+          }
+          errors++;
+        }
+        if (data7.length < 1) {
+          const err28 = { instancePath: instancePath + "/people", schemaPath: "#/properties/people/minItems", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" };
+          if (vErrors === null) {
+            vErrors = [err28];
+          } else {
+            vErrors.push(err28);
+          }
+          errors++;
+        }
+      } else {
+        const err29 = { instancePath: instancePath + "/people", schemaPath: "#/properties/people/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err29];
+        } else {
+          vErrors.push(err29);
+        }
+        errors++;
+      }
+    }
+    if (data.benchmark !== undefined && func3.call(data, "benchmark")) {
+      let data9 = data.benchmark;
+      if (typeof data9 == "number" && isFinite(data9)) {
+        if (data9 > 1e5 || isNaN(data9)) {
+          const err30 = { instancePath: instancePath + "/benchmark", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
+          if (vErrors === null) {
+            vErrors = [err30];
+          } else {
+            vErrors.push(err30);
+          }
+          errors++;
+        }
+        if (data9 < 0 || isNaN(data9)) {
+          const err31 = { instancePath: instancePath + "/benchmark", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err31];
+          } else {
+            vErrors.push(err31);
+          }
+          errors++;
+        }
+      } else {
+        const err32 = { instancePath: instancePath + "/benchmark", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err32];
+        } else {
+          vErrors.push(err32);
+        }
+        errors++;
+      }
+    }
+    if (data.credit !== undefined && func3.call(data, "credit")) {
+      let data10 = data.credit;
+      if (typeof data10 == "number" && isFinite(data10)) {
+        if (data10 > 1e5 || isNaN(data10)) {
+          const err33 = { instancePath: instancePath + "/credit", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
+          if (vErrors === null) {
+            vErrors = [err33];
+          } else {
+            vErrors.push(err33);
+          }
+          errors++;
+        }
+        if (data10 < 0 || isNaN(data10)) {
+          const err34 = { instancePath: instancePath + "/credit", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err34];
+          } else {
+            vErrors.push(err34);
+          }
+          errors++;
+        }
+      } else {
+        const err35 = { instancePath: instancePath + "/credit", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err35];
+        } else {
+          vErrors.push(err35);
+        }
+        errors++;
+      }
+    }
+    if (data.hasCatastrophicExemption !== undefined && func3.call(data, "hasCatastrophicExemption")) {
+      if (typeof data.hasCatastrophicExemption !== "boolean") {
+        const err36 = { instancePath: instancePath + "/hasCatastrophicExemption", schemaPath: "#/properties/hasCatastrophicExemption/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err36];
+        } else {
+          vErrors.push(err36);
+        }
+        errors++;
+      }
+    }
+    if (data.coverage !== undefined && func3.call(data, "coverage")) {
+      let data12 = data.coverage;
+      if (typeof data12 !== "string") {
+        const err37 = { instancePath: instancePath + "/coverage", schemaPath: "#/properties/coverage/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err37];
+        } else {
+          vErrors.push(err37);
+        }
+        errors++;
+      }
+      if (!(data12 === "medical" || data12 === "dental")) {
+        const err38 = { instancePath: instancePath + "/coverage", schemaPath: "#/properties/coverage/enum", keyword: "enum", params: { allowedValues: schema264.properties.coverage.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err38];
+        } else {
+          vErrors.push(err38);
+        }
+        errors++;
+      }
+    }
+    if (data.market !== undefined && func3.call(data, "market")) {
+      let data13 = data.market;
+      if (typeof data13 !== "string") {
+        const err39 = { instancePath: instancePath + "/market", schemaPath: "#/properties/market/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err39];
+        } else {
+          vErrors.push(err39);
+        }
+        errors++;
+      }
+      if (!(data13 === "individual" || data13 === "small-group")) {
+        const err40 = { instancePath: instancePath + "/market", schemaPath: "#/properties/market/enum", keyword: "enum", params: { allowedValues: schema264.properties.market.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err40];
+        } else {
+          vErrors.push(err40);
+        }
+        errors++;
+      }
+    }
+    if (data.exchange !== undefined && func3.call(data, "exchange")) {
+      let data14 = data.exchange;
+      if (typeof data14 !== "string") {
+        const err41 = { instancePath: instancePath + "/exchange", schemaPath: "#/properties/exchange/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err41];
+        } else {
+          vErrors.push(err41);
+        }
+        errors++;
+      }
+      if (!(data14 === "on" || data14 === "off" || data14 === "any")) {
+        const err42 = { instancePath: instancePath + "/exchange", schemaPath: "#/properties/exchange/enum", keyword: "enum", params: { allowedValues: schema264.properties.exchange.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err42];
+        } else {
+          vErrors.push(err42);
+        }
+        errors++;
+      }
+    }
+    if (data.filter !== undefined && func3.call(data, "filter")) {
+      let data15 = data.filter;
+      if (data15 && typeof data15 == "object" && !Array.isArray(data15)) {
+        for (const key1 of Object.keys(data15)) {
+          if (!func3.call(schema264.properties.filter.properties, key1)) {
+            const err43 = { instancePath: instancePath + "/filter", schemaPath: "#/properties/filter/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["metalLevel", "planType", "issuer", "objectId", "deductibleMax", "netPremiumMax", "isHsaEligible", "isStandardized", "hasChildDental", "hasAdultDental"] }, message: "must NOT have additional properties" };
+            if (vErrors === null) {
+              vErrors = [err43];
+            } else {
+              vErrors.push(err43);
+            }
+            errors++;
+          }
+        }
+        if (data15.metalLevel !== undefined && func3.call(data15, "metalLevel")) {
+          let data16 = data15.metalLevel;
+          const _errs44 = errors;
+          let valid10 = true;
+          const _errs45 = errors;
+          if (Array.isArray(data16)) {
+            if (data16.length < 11) {
+              const err44 = {};
+              if (vErrors === null) {
+                vErrors = [err44];
+              } else {
+                vErrors.push(err44);
+              }
+              errors++;
+            }
+          }
+          var _valid1 = _errs45 === errors;
+          errors = _errs44;
+          if (vErrors !== null) {
+            if (_errs44) {
+              vErrors.length = _errs44;
+            } else {
+              vErrors = null;
+            }
+          }
+          if (!_valid1) {
+            const _errs46 = errors;
+            if (Array.isArray(data16)) {
+              const len1 = data16.length;
+              for (let i1 = 0;i1 < len1; i1++) {
+                let data17 = data16[i1];
+                if (typeof data17 === "string") {
+                  if (data17.length > 256 && func0(data17) > 256) {
+                    const err45 = { instancePath: instancePath + "/filter/metalLevel/" + i1, schemaPath: "#/$defs/Words/maxLength", keyword: "maxLength", params: { limit: 256 }, message: "must NOT have more than 256 characters" };
+                    if (vErrors === null) {
+                      vErrors = [err45];
+                    } else {
+                      vErrors.push(err45);
+                    }
+                    errors++;
+                  }
+                  if (data17.length < 2 && func0(data17) < 1) {
+                    const err46 = { instancePath: instancePath + "/filter/metalLevel/" + i1, schemaPath: "#/$defs/Words/minLength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" };
+                    if (vErrors === null) {
+                      vErrors = [err46];
+                    } else {
+                      vErrors.push(err46);
+                    }
+                    errors++;
+                  }
+                  if (!pattern5.test(data17)) {
+                    const err47 = { instancePath: instancePath + "/filter/metalLevel/" + i1, schemaPath: "#/$defs/Words/pattern", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' };
+                    if (vErrors === null) {
+                      vErrors = [err47];
+                    } else {
+                      vErrors.push(err47);
+                    }
+                    errors++;
+                  }
+                } else {
+                  const err48 = { instancePath: instancePath + "/filter/metalLevel/" + i1, schemaPath: "#/$defs/Words/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                  if (vErrors === null) {
+                    vErrors = [err48];
+                  } else {
+                    vErrors.push(err48);
+                  }
+                  errors++;
+                }
+              }
+            }
+            var _valid1 = _errs46 === errors;
+            valid10 = _valid1;
+          }
+          if (!valid10) {
+            const err49 = { instancePath: instancePath + "/filter/metalLevel", schemaPath: "#/properties/filter/properties/metalLevel/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+            if (vErrors === null) {
+              vErrors = [err49];
+            } else {
+              vErrors.push(err49);
+            }
+            errors++;
+          }
+          if (Array.isArray(data16)) {
+            if (data16.length > 10) {
+              const err50 = { instancePath: instancePath + "/filter/metalLevel", schemaPath: "#/properties/filter/properties/metalLevel/maxItems", keyword: "maxItems", params: { limit: 10 }, message: "must NOT have more than 10 items" };
+              if (vErrors === null) {
+                vErrors = [err50];
+              } else {
+                vErrors.push(err50);
+              }
+              errors++;
+            }
+          } else {
+            const err51 = { instancePath: instancePath + "/filter/metalLevel", schemaPath: "#/properties/filter/properties/metalLevel/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+            if (vErrors === null) {
+              vErrors = [err51];
+            } else {
+              vErrors.push(err51);
+            }
+            errors++;
+          }
+        }
+        if (data15.planType !== undefined && func3.call(data15, "planType")) {
+          let data18 = data15.planType;
+          const _errs52 = errors;
+          let valid14 = true;
+          const _errs53 = errors;
+          if (Array.isArray(data18)) {
+            if (data18.length < 11) {
+              const err52 = {};
+              if (vErrors === null) {
+                vErrors = [err52];
+              } else {
+                vErrors.push(err52);
+              }
+              errors++;
+            }
+          }
+          var _valid2 = _errs53 === errors;
+          errors = _errs52;
+          if (vErrors !== null) {
+            if (_errs52) {
+              vErrors.length = _errs52;
+            } else {
+              vErrors = null;
+            }
+          }
+          if (!_valid2) {
+            const _errs54 = errors;
+            if (Array.isArray(data18)) {
+              const len2 = data18.length;
+              for (let i2 = 0;i2 < len2; i2++) {
+                let data19 = data18[i2];
+                if (typeof data19 === "string") {
+                  if (data19.length > 256 && func0(data19) > 256) {
+                    const err53 = { instancePath: instancePath + "/filter/planType/" + i2, schemaPath: "#/$defs/Words/maxLength", keyword: "maxLength", params: { limit: 256 }, message: "must NOT have more than 256 characters" };
+                    if (vErrors === null) {
+                      vErrors = [err53];
+                    } else {
+                      vErrors.push(err53);
+                    }
+                    errors++;
+                  }
+                  if (data19.length < 2 && func0(data19) < 1) {
+                    const err54 = { instancePath: instancePath + "/filter/planType/" + i2, schemaPath: "#/$defs/Words/minLength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" };
+                    if (vErrors === null) {
+                      vErrors = [err54];
+                    } else {
+                      vErrors.push(err54);
+                    }
+                    errors++;
+                  }
+                  if (!pattern5.test(data19)) {
+                    const err55 = { instancePath: instancePath + "/filter/planType/" + i2, schemaPath: "#/$defs/Words/pattern", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' };
+                    if (vErrors === null) {
+                      vErrors = [err55];
+                    } else {
+                      vErrors.push(err55);
+                    }
+                    errors++;
+                  }
+                } else {
+                  const err56 = { instancePath: instancePath + "/filter/planType/" + i2, schemaPath: "#/$defs/Words/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                  if (vErrors === null) {
+                    vErrors = [err56];
+                  } else {
+                    vErrors.push(err56);
+                  }
+                  errors++;
+                }
+              }
+            }
+            var _valid2 = _errs54 === errors;
+            valid14 = _valid2;
+          }
+          if (!valid14) {
+            const err57 = { instancePath: instancePath + "/filter/planType", schemaPath: "#/properties/filter/properties/planType/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+            if (vErrors === null) {
+              vErrors = [err57];
+            } else {
+              vErrors.push(err57);
+            }
+            errors++;
+          }
+          if (Array.isArray(data18)) {
+            if (data18.length > 10) {
+              const err58 = { instancePath: instancePath + "/filter/planType", schemaPath: "#/properties/filter/properties/planType/maxItems", keyword: "maxItems", params: { limit: 10 }, message: "must NOT have more than 10 items" };
+              if (vErrors === null) {
+                vErrors = [err58];
+              } else {
+                vErrors.push(err58);
+              }
+              errors++;
+            }
+          } else {
+            const err59 = { instancePath: instancePath + "/filter/planType", schemaPath: "#/properties/filter/properties/planType/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+            if (vErrors === null) {
+              vErrors = [err59];
+            } else {
+              vErrors.push(err59);
+            }
+            errors++;
+          }
+        }
+        if (data15.issuer !== undefined && func3.call(data15, "issuer")) {
+          let data20 = data15.issuer;
+          const _errs60 = errors;
+          let valid18 = true;
+          const _errs61 = errors;
+          if (Array.isArray(data20)) {
+            if (data20.length < 51) {
+              const err60 = {};
+              if (vErrors === null) {
+                vErrors = [err60];
+              } else {
+                vErrors.push(err60);
+              }
+              errors++;
+            }
+          }
+          var _valid3 = _errs61 === errors;
+          errors = _errs60;
+          if (vErrors !== null) {
+            if (_errs60) {
+              vErrors.length = _errs60;
+            } else {
+              vErrors = null;
+            }
+          }
+          if (!_valid3) {
+            const _errs62 = errors;
+            if (Array.isArray(data20)) {
+              const len3 = data20.length;
+              for (let i3 = 0;i3 < len3; i3++) {
+                let data21 = data20[i3];
+                if (typeof data21 === "string") {
+                  if (data21.length > 256 && func0(data21) > 256) {
+                    const err61 = { instancePath: instancePath + "/filter/issuer/" + i3, schemaPath: "#/$defs/Words/maxLength", keyword: "maxLength", params: { limit: 256 }, message: "must NOT have more than 256 characters" };
+                    if (vErrors === null) {
+                      vErrors = [err61];
+                    } else {
+                      vErrors.push(err61);
+                    }
+                    errors++;
+                  }
+                  if (data21.length < 2 && func0(data21) < 1) {
+                    const err62 = { instancePath: instancePath + "/filter/issuer/" + i3, schemaPath: "#/$defs/Words/minLength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" };
+                    if (vErrors === null) {
+                      vErrors = [err62];
+                    } else {
+                      vErrors.push(err62);
+                    }
+                    errors++;
+                  }
+                  if (!pattern5.test(data21)) {
+                    const err63 = { instancePath: instancePath + "/filter/issuer/" + i3, schemaPath: "#/$defs/Words/pattern", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' };
+                    if (vErrors === null) {
+                      vErrors = [err63];
+                    } else {
+                      vErrors.push(err63);
+                    }
+                    errors++;
+                  }
+                } else {
+                  const err64 = { instancePath: instancePath + "/filter/issuer/" + i3, schemaPath: "#/$defs/Words/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                  if (vErrors === null) {
+                    vErrors = [err64];
+                  } else {
+                    vErrors.push(err64);
+                  }
+                  errors++;
+                }
+              }
+            }
+            var _valid3 = _errs62 === errors;
+            valid18 = _valid3;
+          }
+          if (!valid18) {
+            const err65 = { instancePath: instancePath + "/filter/issuer", schemaPath: "#/properties/filter/properties/issuer/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+            if (vErrors === null) {
+              vErrors = [err65];
+            } else {
+              vErrors.push(err65);
+            }
+            errors++;
+          }
+          if (Array.isArray(data20)) {
+            if (data20.length > 50) {
+              const err66 = { instancePath: instancePath + "/filter/issuer", schemaPath: "#/properties/filter/properties/issuer/maxItems", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" };
+              if (vErrors === null) {
+                vErrors = [err66];
+              } else {
+                vErrors.push(err66);
+              }
+              errors++;
+            }
+          } else {
+            const err67 = { instancePath: instancePath + "/filter/issuer", schemaPath: "#/properties/filter/properties/issuer/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+            if (vErrors === null) {
+              vErrors = [err67];
+            } else {
+              vErrors.push(err67);
+            }
+            errors++;
+          }
+        }
+        if (data15.objectId !== undefined && func3.call(data15, "objectId")) {
+          let data22 = data15.objectId;
+          const _errs68 = errors;
+          let valid22 = true;
+          const _errs69 = errors;
+          if (Array.isArray(data22)) {
+            if (data22.length < 21) {
+              const err68 = {};
+              if (vErrors === null) {
+                vErrors = [err68];
+              } else {
+                vErrors.push(err68);
+              }
+              errors++;
+            }
+          }
+          var _valid4 = _errs69 === errors;
+          errors = _errs68;
+          if (vErrors !== null) {
+            if (_errs68) {
+              vErrors.length = _errs68;
+            } else {
+              vErrors = null;
+            }
+          }
+          if (!_valid4) {
+            const _errs70 = errors;
+            if (Array.isArray(data22)) {
+              const len4 = data22.length;
+              for (let i4 = 0;i4 < len4; i4++) {
+                let data23 = data22[i4];
+                if (typeof data23 === "string") {
+                  if (data23.length > 128 && func0(data23) > 128) {
+                    const err69 = { instancePath: instancePath + "/filter/objectId/" + i4, schemaPath: "#/$defs/ObjectId/maxLength", keyword: "maxLength", params: { limit: 128 }, message: "must NOT have more than 128 characters" };
+                    if (vErrors === null) {
+                      vErrors = [err69];
+                    } else {
+                      vErrors.push(err69);
+                    }
+                    errors++;
+                  }
+                  if (data23.length < 2 && func0(data23) < 1) {
+                    const err70 = { instancePath: instancePath + "/filter/objectId/" + i4, schemaPath: "#/$defs/ObjectId/minLength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" };
+                    if (vErrors === null) {
+                      vErrors = [err70];
+                    } else {
+                      vErrors.push(err70);
+                    }
+                    errors++;
+                  }
+                  if (!pattern0.test(data23)) {
+                    const err71 = { instancePath: instancePath + "/filter/objectId/" + i4, schemaPath: "#/$defs/ObjectId/pattern", keyword: "pattern", params: { pattern: "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" }, message: 'must match pattern "' + "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" + '"' };
+                    if (vErrors === null) {
+                      vErrors = [err71];
+                    } else {
+                      vErrors.push(err71);
+                    }
+                    errors++;
+                  }
+                } else {
+                  const err72 = { instancePath: instancePath + "/filter/objectId/" + i4, schemaPath: "#/$defs/ObjectId/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                  if (vErrors === null) {
+                    vErrors = [err72];
+                  } else {
+                    vErrors.push(err72);
+                  }
+                  errors++;
+                }
+              }
+            }
+            var _valid4 = _errs70 === errors;
+            valid22 = _valid4;
+          }
+          if (!valid22) {
+            const err73 = { instancePath: instancePath + "/filter/objectId", schemaPath: "#/properties/filter/properties/objectId/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+            if (vErrors === null) {
+              vErrors = [err73];
+            } else {
+              vErrors.push(err73);
+            }
+            errors++;
+          }
+          if (Array.isArray(data22)) {
+            if (data22.length > 20) {
+              const err74 = { instancePath: instancePath + "/filter/objectId", schemaPath: "#/properties/filter/properties/objectId/maxItems", keyword: "maxItems", params: { limit: 20 }, message: "must NOT have more than 20 items" };
+              if (vErrors === null) {
+                vErrors = [err74];
+              } else {
+                vErrors.push(err74);
+              }
+              errors++;
+            }
+          } else {
+            const err75 = { instancePath: instancePath + "/filter/objectId", schemaPath: "#/properties/filter/properties/objectId/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+            if (vErrors === null) {
+              vErrors = [err75];
+            } else {
+              vErrors.push(err75);
+            }
+            errors++;
+          }
+        }
+        if (data15.deductibleMax !== undefined && func3.call(data15, "deductibleMax")) {
+          let data24 = data15.deductibleMax;
+          if (typeof data24 == "number" && isFinite(data24)) {
+            if (data24 < 0 || isNaN(data24)) {
+              const err76 = { instancePath: instancePath + "/filter/deductibleMax", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+              if (vErrors === null) {
+                vErrors = [err76];
+              } else {
+                vErrors.push(err76);
+              }
+              errors++;
+            }
+          } else {
+            const err77 = { instancePath: instancePath + "/filter/deductibleMax", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            if (vErrors === null) {
+              vErrors = [err77];
+            } else {
+              vErrors.push(err77);
+            }
+            errors++;
+          }
+        }
+        if (data15.netPremiumMax !== undefined && func3.call(data15, "netPremiumMax")) {
+          let data25 = data15.netPremiumMax;
+          if (typeof data25 == "number" && isFinite(data25)) {
+            if (data25 < 0 || isNaN(data25)) {
+              const err78 = { instancePath: instancePath + "/filter/netPremiumMax", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+              if (vErrors === null) {
+                vErrors = [err78];
+              } else {
+                vErrors.push(err78);
+              }
+              errors++;
+            }
+          } else {
+            const err79 = { instancePath: instancePath + "/filter/netPremiumMax", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            if (vErrors === null) {
+              vErrors = [err79];
+            } else {
+              vErrors.push(err79);
+            }
+            errors++;
+          }
+        }
+        if (data15.isHsaEligible !== undefined && func3.call(data15, "isHsaEligible")) {
+          if (typeof data15.isHsaEligible !== "boolean") {
+            const err80 = { instancePath: instancePath + "/filter/isHsaEligible", schemaPath: "#/properties/filter/properties/isHsaEligible/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+            if (vErrors === null) {
+              vErrors = [err80];
+            } else {
+              vErrors.push(err80);
+            }
+            errors++;
+          }
+        }
+        if (data15.isStandardized !== undefined && func3.call(data15, "isStandardized")) {
+          if (typeof data15.isStandardized !== "boolean") {
+            const err81 = { instancePath: instancePath + "/filter/isStandardized", schemaPath: "#/properties/filter/properties/isStandardized/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+            if (vErrors === null) {
+              vErrors = [err81];
+            } else {
+              vErrors.push(err81);
+            }
+            errors++;
+          }
+        }
+        if (data15.hasChildDental !== undefined && func3.call(data15, "hasChildDental")) {
+          if (typeof data15.hasChildDental !== "boolean") {
+            const err82 = { instancePath: instancePath + "/filter/hasChildDental", schemaPath: "#/properties/filter/properties/hasChildDental/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+            if (vErrors === null) {
+              vErrors = [err82];
+            } else {
+              vErrors.push(err82);
+            }
+            errors++;
+          }
+        }
+        if (data15.hasAdultDental !== undefined && func3.call(data15, "hasAdultDental")) {
+          if (typeof data15.hasAdultDental !== "boolean") {
+            const err83 = { instancePath: instancePath + "/filter/hasAdultDental", schemaPath: "#/properties/filter/properties/hasAdultDental/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+            if (vErrors === null) {
+              vErrors = [err83];
+            } else {
+              vErrors.push(err83);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err84 = { instancePath: instancePath + "/filter", schemaPath: "#/properties/filter/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+        if (vErrors === null) {
+          vErrors = [err84];
+        } else {
+          vErrors.push(err84);
+        }
+        errors++;
+      }
+    }
+    if (data.services !== undefined && func3.call(data, "services")) {
+      let data30 = data.services;
+      const _errs90 = errors;
+      let valid28 = true;
+      const _errs91 = errors;
+      if (Array.isArray(data30)) {
+        if (data30.length < 21) {
+          const err85 = {};
+          if (vErrors === null) {
+            vErrors = [err85];
+          } else {
+            vErrors.push(err85);
+          }
+          errors++;
+        }
+      }
+      var _valid5 = _errs91 === errors;
+      errors = _errs90;
+      if (vErrors !== null) {
+        if (_errs90) {
+          vErrors.length = _errs90;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid5) {
+        const _errs92 = errors;
+        if (Array.isArray(data30)) {
+          const len5 = data30.length;
+          for (let i5 = 0;i5 < len5; i5++) {
+            let data31 = data30[i5];
+            if (typeof data31 === "string") {
+              if (data31.length > 64 && func0(data31) > 64) {
+                const err86 = { instancePath: instancePath + "/services/" + i5, schemaPath: "#/$defs/ServiceCode/maxLength", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" };
+                if (vErrors === null) {
+                  vErrors = [err86];
+                } else {
+                  vErrors.push(err86);
+                }
+                errors++;
+              }
+              if (!pattern37.test(data31)) {
+                const err87 = { instancePath: instancePath + "/services/" + i5, schemaPath: "#/$defs/ServiceCode/pattern", keyword: "pattern", params: { pattern: "^[a-z0-9][a-z0-9-]*$" }, message: 'must match pattern "' + "^[a-z0-9][a-z0-9-]*$" + '"' };
+                if (vErrors === null) {
+                  vErrors = [err87];
+                } else {
+                  vErrors.push(err87);
+                }
+                errors++;
+              }
+            } else {
+              const err88 = { instancePath: instancePath + "/services/" + i5, schemaPath: "#/$defs/ServiceCode/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+              if (vErrors === null) {
+                vErrors = [err88];
+              } else {
+                vErrors.push(err88);
+              }
+              errors++;
+            }
+          }
+        }
+        var _valid5 = _errs92 === errors;
+        valid28 = _valid5;
+      }
+      if (!valid28) {
+        const err89 = { instancePath: instancePath + "/services", schemaPath: "#/properties/services/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err89];
+        } else {
+          vErrors.push(err89);
+        }
+        errors++;
+      }
+      if (Array.isArray(data30)) {
+        if (data30.length > 20) {
+          const err90 = { instancePath: instancePath + "/services", schemaPath: "#/properties/services/maxItems", keyword: "maxItems", params: { limit: 20 }, message: "must NOT have more than 20 items" };
+          if (vErrors === null) {
+            vErrors = [err90];
+          } else {
+            vErrors.push(err90);
+          }
+          errors++;
+        }
+      } else {
+        const err91 = { instancePath: instancePath + "/services", schemaPath: "#/properties/services/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err91];
+        } else {
+          vErrors.push(err91);
+        }
+        errors++;
+      }
+    }
+    if (data.sort !== undefined && func3.call(data, "sort")) {
+      let data32 = data.sort;
+      if (typeof data32 !== "string") {
+        const err92 = { instancePath: instancePath + "/sort", schemaPath: "#/properties/sort/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err92];
+        } else {
+          vErrors.push(err92);
+        }
+        errors++;
+      }
+      if (!(data32 === "netPremium" || data32 === "premium" || data32 === "yearlyCost" || data32 === "worstCase" || data32 === "deductible" || data32 === "outOfPocketLimit")) {
+        const err93 = { instancePath: instancePath + "/sort", schemaPath: "#/properties/sort/enum", keyword: "enum", params: { allowedValues: schema264.properties.sort.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err93];
+        } else {
+          vErrors.push(err93);
+        }
+        errors++;
+      }
+    }
+    if (data.offset !== undefined && func3.call(data, "offset")) {
+      let data33 = data.offset;
+      if (!(typeof data33 == "number" && (!(data33 % 1) && !isNaN(data33)) && isFinite(data33))) {
+        const err94 = { instancePath: instancePath + "/offset", schemaPath: "#/properties/offset/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err94];
+        } else {
+          vErrors.push(err94);
+        }
+        errors++;
+      }
+      if (typeof data33 == "number" && isFinite(data33)) {
+        if (data33 > 1e5 || isNaN(data33)) {
+          const err95 = { instancePath: instancePath + "/offset", schemaPath: "#/properties/offset/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
+          if (vErrors === null) {
+            vErrors = [err95];
+          } else {
+            vErrors.push(err95);
+          }
+          errors++;
+        }
+        if (data33 < 0 || isNaN(data33)) {
+          const err96 = { instancePath: instancePath + "/offset", schemaPath: "#/properties/offset/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err96];
+          } else {
+            vErrors.push(err96);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.limit !== undefined && func3.call(data, "limit")) {
+      let data34 = data.limit;
+      if (!(typeof data34 == "number" && (!(data34 % 1) && !isNaN(data34)) && isFinite(data34))) {
+        const err97 = { instancePath: instancePath + "/limit", schemaPath: "#/properties/limit/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err97];
+        } else {
+          vErrors.push(err97);
+        }
+        errors++;
+      }
+      if (typeof data34 == "number" && isFinite(data34)) {
+        if (data34 > 200 || isNaN(data34)) {
+          const err98 = { instancePath: instancePath + "/limit", schemaPath: "#/properties/limit/maximum", keyword: "maximum", params: { comparison: "<=", limit: 200 }, message: "must be <= 200" };
+          if (vErrors === null) {
+            vErrors = [err98];
+          } else {
+            vErrors.push(err98);
+          }
+          errors++;
+        }
+        if (data34 < 0 || isNaN(data34)) {
+          const err99 = { instancePath: instancePath + "/limit", schemaPath: "#/properties/limit/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err99];
+          } else {
+            vErrors.push(err99);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.include !== undefined && func3.call(data, "include")) {
+      let data35 = data.include;
+      const _errs104 = errors;
+      let valid32 = true;
+      const _errs105 = errors;
+      if (Array.isArray(data35)) {
+        if (data35.length < 3) {
+          const err100 = {};
+          if (vErrors === null) {
+            vErrors = [err100];
+          } else {
+            vErrors.push(err100);
+          }
+          errors++;
+        }
+      }
+      var _valid6 = _errs105 === errors;
+      errors = _errs104;
+      if (vErrors !== null) {
+        if (_errs104) {
+          vErrors.length = _errs104;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid6) {
+        const _errs106 = errors;
+        if (Array.isArray(data35)) {
+          const len6 = data35.length;
+          for (let i6 = 0;i6 < len6; i6++) {
+            let data36 = data35[i6];
+            if (typeof data36 !== "string") {
+              const err101 = { instancePath: instancePath + "/include/" + i6, schemaPath: "#/properties/include/else/items/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+              if (vErrors === null) {
+                vErrors = [err101];
+              } else {
+                vErrors.push(err101);
+              }
+              errors++;
+            }
+            if (!(data36 === "facets" || data36 === "careYears")) {
+              const err102 = { instancePath: instancePath + "/include/" + i6, schemaPath: "#/properties/include/else/items/enum", keyword: "enum", params: { allowedValues: schema264.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" };
+              if (vErrors === null) {
+                vErrors = [err102];
+              } else {
+                vErrors.push(err102);
+              }
+              errors++;
+            }
+          }
+        }
+        var _valid6 = _errs106 === errors;
+        valid32 = _valid6;
+      }
+      if (!valid32) {
+        const err103 = { instancePath: instancePath + "/include", schemaPath: "#/properties/include/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err103];
+        } else {
+          vErrors.push(err103);
+        }
+        errors++;
+      }
+      if (Array.isArray(data35)) {
+        if (data35.length > 2) {
+          const err104 = { instancePath: instancePath + "/include", schemaPath: "#/properties/include/maxItems", keyword: "maxItems", params: { limit: 2 }, message: "must NOT have more than 2 items" };
+          if (vErrors === null) {
+            vErrors = [err104];
+          } else {
+            vErrors.push(err104);
+          }
+          errors++;
+        }
+      } else {
+        const err105 = { instancePath: instancePath + "/include", schemaPath: "#/properties/include/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err105];
+        } else {
+          vErrors.push(err105);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err106 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    if (vErrors === null) {
+      vErrors = [err106];
+    } else {
+      vErrors.push(err106);
+    }
+    errors++;
   }
-  validate1037.errors = vErrors;
+  validate1081.errors = vErrors;
   return errors === 0;
 }
-validate1037.evaluated = { props: { type: true, title: true, status: true, detail: true, instance: true, owner: true, errors: true }, dynamicProps: false, dynamicItems: false };
-var checkRebuild = validate1041;
-var schema363 = { type: "object", additionalProperties: false, required: ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, generation: { type: "string" }, mapping: { type: "string" }, startedBy: { $ref: "#/$defs/Actor" }, requestedAt: { type: "string", format: "date-time" }, beganAt: { type: "string", format: "date-time" }, endedAt: { type: "string", format: "date-time" }, outcome: { type: "string", enum: ["finished", "failed", "abandoned"] }, reason: { type: "string" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejections: { type: "object", additionalProperties: false, required: ["count", "isComplete", "items"], properties: { count: { type: "integer", minimum: 0 }, isComplete: { type: "boolean" }, items: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "revision", "reason"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, reason: { type: "string" } } } } } } } } };
-function validate1042(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1081.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1080(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1042.evaluated;
+  const evaluated0 = validate1080.evaluated;
+  if (evaluated0.dynamicProps) {
+    evaluated0.props = undefined;
+  }
+  if (evaluated0.dynamicItems) {
+    evaluated0.items = undefined;
+  }
+  if (!validate1081(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1081.errors : append(vErrors, validate1081.errors);
+    errors = vErrors.length;
+  }
+  validate1080.errors = vErrors;
+  return errors === 0;
+}
+validate1080.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkRebuild = validate1084;
+var schema470 = { type: "object", additionalProperties: false, required: ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, generation: { type: "string" }, mapping: { type: "string" }, startedBy: { $ref: "#/$defs/Actor" }, requestedAt: { type: "string", format: "date-time" }, beganAt: { type: "string", format: "date-time" }, endedAt: { type: "string", format: "date-time" }, outcome: { type: "string", enum: ["finished", "failed", "abandoned"] }, reason: { type: "string" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejections: { type: "object", additionalProperties: false, required: ["count", "isComplete", "items"], properties: { count: { type: "integer", minimum: 0 }, isComplete: { type: "boolean" }, items: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "revision", "reason"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, reason: { type: "string" } } } } } } } } };
+function validate1085(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const evaluated0 = validate1085.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -17302,7 +22124,7 @@ function validate1042(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema363.properties, key0)) {
+      if (!func3.call(schema470.properties, key0)) {
         const err7 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["rebuildId", "state", "generation", "mapping", "startedBy", "requestedAt", "beganAt", "endedAt", "outcome", "reason", "plans", "rejections"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err7];
@@ -17315,7 +22137,7 @@ function validate1042(data, { instancePath = "", parentData, parentDataProperty,
     if (data.rebuildId !== undefined && func3.call(data, "rebuildId")) {
       let data0 = data.rebuildId;
       if (typeof data0 === "string") {
-        if (!pattern118.test(data0)) {
+        if (!pattern136.test(data0)) {
           const err8 = { instancePath: instancePath + "/rebuildId", schemaPath: "#/$defs/RebuildId/pattern", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' };
           if (vErrors === null) {
             vErrors = [err8];
@@ -17346,7 +22168,7 @@ function validate1042(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "wanted" || data1 === "filling" || data1 === "auditing" || data1 === "swapping" || data1 === "abandoning" || data1 === "ended")) {
-        const err11 = { instancePath: instancePath + "/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema354.enum }, message: "must be equal to one of the allowed values" };
+        const err11 = { instancePath: instancePath + "/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema461.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -17466,7 +22288,7 @@ function validate1042(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data8 === "finished" || data8 === "failed" || data8 === "abandoned")) {
-        const err22 = { instancePath: instancePath + "/outcome", schemaPath: "#/properties/outcome/enum", keyword: "enum", params: { allowedValues: schema363.properties.outcome.enum }, message: "must be equal to one of the allowed values" };
+        const err22 = { instancePath: instancePath + "/outcome", schemaPath: "#/properties/outcome/enum", keyword: "enum", params: { allowedValues: schema470.properties.outcome.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err22];
         } else {
@@ -17864,33 +22686,33 @@ function validate1042(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1042.errors = vErrors;
+  validate1085.errors = vErrors;
   return errors === 0;
 }
-validate1042.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1041(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1085.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1084(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1041.evaluated;
+  const evaluated0 = validate1084.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1042(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1042.errors : append(vErrors, validate1042.errors);
+  if (!validate1085(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1085.errors : append(vErrors, validate1085.errors);
     errors = vErrors.length;
   }
-  validate1041.errors = vErrors;
+  validate1084.errors = vErrors;
   return errors === 0;
 }
-validate1041.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkRebuildId = validate1044;
-function validate1044(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1084.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkRebuildId = validate1087;
+function validate1087(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1044.evaluated;
+  const evaluated0 = validate1087.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -17898,7 +22720,7 @@ function validate1044(data, { instancePath = "", parentData, parentDataProperty,
     evaluated0.items = undefined;
   }
   if (typeof data === "string") {
-    if (!pattern118.test(data)) {
+    if (!pattern136.test(data)) {
       const err0 = { instancePath, schemaPath: "components#/$defs/RebuildId/pattern", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' };
       if (vErrors === null) {
         vErrors = [err0];
@@ -17916,15 +22738,15 @@ function validate1044(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1044.errors = vErrors;
+  validate1087.errors = vErrors;
   return errors === 0;
 }
-validate1044.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkRedriveCount = validate1045;
-function validate1045(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1087.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkRedriveCount = validate1088;
+function validate1088(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1045.evaluated;
+  const evaluated0 = validate1088.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -17984,15 +22806,15 @@ function validate1045(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1045.errors = vErrors;
+  validate1088.errors = vErrors;
   return errors === 0;
 }
-validate1045.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkRetryAfter = validate969;
-function validate969(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1088.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkRetryAfter = validate1002;
+function validate1002(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate969.evaluated;
+  const evaluated0 = validate1002.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18019,16 +22841,16 @@ function validate969(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
   }
-  validate969.errors = vErrors;
+  validate1002.errors = vErrors;
   return errors === 0;
 }
-validate969.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkRevision = validate1046;
-var schema312 = { type: "string", enum: ["create", "replace", "patch", "delete", "repair"] };
-function validate1047(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1002.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkRevision = validate1089;
+var schema419 = { type: "string", enum: ["create", "replace", "patch", "delete", "repair"] };
+function validate1090(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1047.evaluated;
+  const evaluated0 = validate1090.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18145,7 +22967,7 @@ function validate1047(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        const err11 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema312.enum }, message: "must be equal to one of the allowed values" };
+        const err11 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema419.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -18312,33 +23134,33 @@ function validate1047(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1047.errors = vErrors;
+  validate1090.errors = vErrors;
   return errors === 0;
 }
-validate1047.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1046(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1090.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1089(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1046.evaluated;
+  const evaluated0 = validate1089.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1047(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1047.errors : append(vErrors, validate1047.errors);
+  if (!validate1090(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1090.errors : append(vErrors, validate1090.errors);
     errors = vErrors.length;
   }
-  validate1046.errors = vErrors;
+  validate1089.errors = vErrors;
   return errors === 0;
 }
-validate1046.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkRevisionNumber = validate1050;
-function validate1050(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1089.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkRevisionNumber = validate1093;
+function validate1093(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1050.evaluated;
+  const evaluated0 = validate1093.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18374,15 +23196,15 @@ function validate1050(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1050.errors = vErrors;
+  validate1093.errors = vErrors;
   return errors === 0;
 }
-validate1050.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkRevisionPage = validate1051;
-function validate149(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1093.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkRevisionPage = validate1094;
+function validate182(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate149.evaluated;
+  const evaluated0 = validate182.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18490,7 +23312,7 @@ function validate149(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        const err10 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema312.enum }, message: "must be equal to one of the allowed values" };
+        const err10 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema419.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err10];
         } else {
@@ -18598,14 +23420,14 @@ function validate149(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate149.errors = vErrors;
+  validate182.errors = vErrors;
   return errors === 0;
 }
-validate149.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1052(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate182.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1095(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1052.evaluated;
+  const evaluated0 = validate1095.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18663,8 +23485,8 @@ function validate1052(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate149(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate149.errors : append(vErrors, validate149.errors);
+            if (!validate182(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate182.errors : append(vErrors, validate182.errors);
               errors = vErrors.length;
             }
           }
@@ -18721,36 +23543,36 @@ function validate1052(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1052.errors = vErrors;
+  validate1095.errors = vErrors;
   return errors === 0;
 }
-validate1052.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1051(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1095.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1094(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1051.evaluated;
+  const evaluated0 = validate1094.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1052(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1052.errors : append(vErrors, validate1052.errors);
+  if (!validate1095(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1095.errors : append(vErrors, validate1095.errors);
     errors = vErrors.length;
   }
-  validate1051.errors = vErrors;
+  validate1094.errors = vErrors;
   return errors === 0;
 }
-validate1051.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkSearchRequest = validate1055;
-var schema426 = { type: "object", additionalProperties: false, properties: { query: { $ref: "#/$defs/SearchQuery" }, size: { type: "integer", minimum: 0, maximum: 100 }, sort: { $ref: "#/$defs/SearchSort" }, aggs: { $ref: "#/$defs/SearchAggregations" }, highlight: { $ref: "#/$defs/SearchHighlight" }, _source: { $ref: "#/$defs/SearchSource" }, track_total_hits: { anyOf: [{ title: "a boolean", type: "boolean" }, { title: "an integer from 1 to 100000", type: "integer", minimum: 1, maximum: 1e5 }] }, paged: { type: "boolean" }, cursor: { type: "string", minLength: 1, maxLength: 32768 } } };
-var schema427 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { match: { $ref: "#/$defs/MatchClause" }, match_phrase: { $ref: "#/$defs/MatchPhraseClause" }, multi_match: { $ref: "#/$defs/MultiMatchClause" }, term: { $ref: "#/$defs/TermClause" }, terms: { $ref: "#/$defs/TermsClause" }, range: { $ref: "#/$defs/RangeClause" }, exists: { $ref: "#/$defs/ExistsClause" }, prefix: { $ref: "#/$defs/PrefixClause" }, ids: { $ref: "#/$defs/IdsClause" }, bool: { $ref: "#/$defs/BoolClause" }, has_child: { $ref: "#/$defs/HasChildClause" }, has_parent: { $ref: "#/$defs/HasParentClause" }, parent_id: { $ref: "#/$defs/ParentIdClause" }, match_all: { $ref: "#/$defs/MatchAllClause" } } };
-var schema428 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/MatchWhole" }, planId: { $ref: "#/$defs/MatchWhole" }, _org: { $ref: "#/$defs/MatchWhole" }, objectId: { $ref: "#/$defs/MatchWhole" }, objectType: { $ref: "#/$defs/MatchWhole" }, planType: { $ref: "#/$defs/MatchWhole" }, creationDate: { $ref: "#/$defs/MatchDate" }, planName: { $ref: "#/$defs/MatchWords" }, "planName.keyword": { $ref: "#/$defs/MatchWhole" }, issuer: { $ref: "#/$defs/MatchWhole" }, planYear: { $ref: "#/$defs/MatchNumber" }, validFrom: { $ref: "#/$defs/MatchDate" }, validTo: { $ref: "#/$defs/MatchDate" }, state: { $ref: "#/$defs/MatchWhole" }, market: { $ref: "#/$defs/MatchWhole" }, metalLevel: { $ref: "#/$defs/MatchWhole" }, birthCost: { $ref: "#/$defs/MatchNumber" }, diabetesCost: { $ref: "#/$defs/MatchNumber" }, fractureCost: { $ref: "#/$defs/MatchNumber" }, deductible: { $ref: "#/$defs/MatchNumber" }, copay: { $ref: "#/$defs/MatchNumber" }, familyDeductible: { $ref: "#/$defs/MatchNumber" }, drugDeductible: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductible: { $ref: "#/$defs/MatchNumber" }, outOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/MatchNumber" }, name: { $ref: "#/$defs/MatchWords" }, "name.keyword": { $ref: "#/$defs/MatchWhole" }, code: { $ref: "#/$defs/MatchWhole" }, covered: { $ref: "#/$defs/MatchFlag" }, coinsurance: { $ref: "#/$defs/MatchNumber" }, deductibleApplies: { $ref: "#/$defs/MatchWhole" } } };
-function validate220(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1094.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkSearchRequest = validate1098;
+var schema533 = { type: "object", additionalProperties: false, properties: { query: { $ref: "#/$defs/SearchQuery" }, size: { type: "integer", minimum: 0, maximum: 100 }, sort: { $ref: "#/$defs/SearchSort" }, aggs: { $ref: "#/$defs/SearchAggregations" }, highlight: { $ref: "#/$defs/SearchHighlight" }, _source: { $ref: "#/$defs/SearchSource" }, track_total_hits: { anyOf: [{ title: "a boolean", type: "boolean" }, { title: "an integer from 1 to 100000", type: "integer", minimum: 1, maximum: 1e5 }] }, paged: { type: "boolean" }, cursor: { type: "string", minLength: 1, maxLength: 32768 } } };
+var schema534 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { match: { $ref: "#/$defs/MatchClause" }, match_phrase: { $ref: "#/$defs/MatchPhraseClause" }, multi_match: { $ref: "#/$defs/MultiMatchClause" }, term: { $ref: "#/$defs/TermClause" }, terms: { $ref: "#/$defs/TermsClause" }, range: { $ref: "#/$defs/RangeClause" }, exists: { $ref: "#/$defs/ExistsClause" }, prefix: { $ref: "#/$defs/PrefixClause" }, ids: { $ref: "#/$defs/IdsClause" }, bool: { $ref: "#/$defs/BoolClause" }, has_child: { $ref: "#/$defs/HasChildClause" }, has_parent: { $ref: "#/$defs/HasParentClause" }, parent_id: { $ref: "#/$defs/ParentIdClause" }, match_all: { $ref: "#/$defs/MatchAllClause" } } };
+var schema535 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/MatchWhole" }, planId: { $ref: "#/$defs/MatchWhole" }, _org: { $ref: "#/$defs/MatchWhole" }, objectId: { $ref: "#/$defs/MatchWhole" }, objectType: { $ref: "#/$defs/MatchWhole" }, planType: { $ref: "#/$defs/MatchWhole" }, creationDate: { $ref: "#/$defs/MatchDate" }, planName: { $ref: "#/$defs/MatchWords" }, "planName.keyword": { $ref: "#/$defs/MatchWhole" }, issuer: { $ref: "#/$defs/MatchWhole" }, planYear: { $ref: "#/$defs/MatchNumber" }, validFrom: { $ref: "#/$defs/MatchDate" }, validTo: { $ref: "#/$defs/MatchDate" }, state: { $ref: "#/$defs/MatchWhole" }, market: { $ref: "#/$defs/MatchWhole" }, metalLevel: { $ref: "#/$defs/MatchWhole" }, birthCost: { $ref: "#/$defs/MatchNumber" }, diabetesCost: { $ref: "#/$defs/MatchNumber" }, fractureCost: { $ref: "#/$defs/MatchNumber" }, deductible: { $ref: "#/$defs/MatchNumber" }, copay: { $ref: "#/$defs/MatchNumber" }, familyDeductible: { $ref: "#/$defs/MatchNumber" }, drugDeductible: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductible: { $ref: "#/$defs/MatchNumber" }, outOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/MatchNumber" }, name: { $ref: "#/$defs/MatchWords" }, "name.keyword": { $ref: "#/$defs/MatchWhole" }, code: { $ref: "#/$defs/MatchWhole" }, covered: { $ref: "#/$defs/MatchFlag" }, coinsurance: { $ref: "#/$defs/MatchNumber" }, deductibleApplies: { $ref: "#/$defs/MatchWhole" } } };
+function validate253(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate220.evaluated;
+  const evaluated0 = validate253.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18858,14 +23680,14 @@ function validate220(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate220.errors = vErrors;
+  validate253.errors = vErrors;
   return errors === 0;
 }
-validate220.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate219(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate253.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate252(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate219.evaluated;
+  const evaluated0 = validate252.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18917,8 +23739,8 @@ function validate219(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate220(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate220.errors : append(vErrors, validate220.errors);
+  if (!validate253(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate253.errors : append(vErrors, validate253.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -18959,15 +23781,15 @@ function validate219(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate219.errors = vErrors;
+  validate252.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate219.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate229(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate252.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate262(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate229.evaluated;
+  const evaluated0 = validate262.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19147,14 +23969,14 @@ function validate229(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate229.errors = vErrors;
+  validate262.errors = vErrors;
   return errors === 0;
 }
-validate229.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate228(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate262.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate261(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate228.evaluated;
+  const evaluated0 = validate261.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19278,8 +24100,8 @@ function validate228(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark4 = errors;
   const _errs9 = errors;
-  if (!validate229(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate229.errors : append(vErrors, validate229.errors);
+  if (!validate262(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate262.errors : append(vErrors, validate262.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
@@ -19320,16 +24142,16 @@ function validate228(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate228.errors = vErrors;
+  validate261.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate228.evaluated = { dynamicProps: true, dynamicItems: false };
-var schema439 = { type: "object", additionalProperties: false, required: ["query"], properties: { query: { $ref: "#/$defs/SearchText" }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
-function validate233(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate261.evaluated = { dynamicProps: true, dynamicItems: false };
+var schema546 = { type: "object", additionalProperties: false, required: ["query"], properties: { query: { $ref: "#/$defs/SearchText" }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
+function validate266(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate233.evaluated;
+  const evaluated0 = validate266.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19409,7 +24231,7 @@ function validate233(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "or" || data1 === "and")) {
-        const err7 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema439.properties.operator.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema546.properties.operator.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -19458,14 +24280,14 @@ function validate233(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate233.errors = vErrors;
+  validate266.errors = vErrors;
   return errors === 0;
 }
-validate233.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate232(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate266.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate265(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate232.evaluated;
+  const evaluated0 = validate265.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19517,8 +24339,8 @@ function validate232(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate233(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate233.errors : append(vErrors, validate233.errors);
+  if (!validate266(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate266.errors : append(vErrors, validate266.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -19559,15 +24381,15 @@ function validate232(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate232.errors = vErrors;
+  validate265.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate232.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate239(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate265.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate272(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate239.evaluated;
+  const evaluated0 = validate272.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19647,14 +24469,14 @@ function validate239(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate239.errors = vErrors;
+  validate272.errors = vErrors;
   return errors === 0;
 }
-validate239.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate238(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate272.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate271(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate238.evaluated;
+  const evaluated0 = validate271.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19678,8 +24500,8 @@ function validate238(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate239(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate239.errors : append(vErrors, validate239.errors);
+  if (!validate272(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate272.errors : append(vErrors, validate272.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -19720,15 +24542,15 @@ function validate238(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate238.errors = vErrors;
+  validate271.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate238.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate264(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate271.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate297(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate264.evaluated;
+  const evaluated0 = validate297.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19807,14 +24629,14 @@ function validate264(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate264.errors = vErrors;
+  validate297.errors = vErrors;
   return errors === 0;
 }
-validate264.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate263(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate297.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate296(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate263.evaluated;
+  const evaluated0 = validate296.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19838,8 +24660,8 @@ function validate263(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate264(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate264.errors : append(vErrors, validate264.errors);
+  if (!validate297(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate297.errors : append(vErrors, validate297.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -19880,15 +24702,15 @@ function validate263(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate263.errors = vErrors;
+  validate296.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate263.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate218(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate296.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate251(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate218.evaluated;
+  const evaluated0 = validate251.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19915,7 +24737,7 @@ function validate218(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema428.properties, key0)) {
+      if (!func3.call(schema535.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -19926,212 +24748,212 @@ function validate218(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate219(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate219.errors : append(vErrors, validate219.errors);
+      if (!validate252(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate252.errors : append(vErrors, validate252.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate219(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate219.errors : append(vErrors, validate219.errors);
+      if (!validate252(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate252.errors : append(vErrors, validate252.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate219(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate219.errors : append(vErrors, validate219.errors);
+      if (!validate252(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate252.errors : append(vErrors, validate252.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate219(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate219.errors : append(vErrors, validate219.errors);
+      if (!validate252(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate252.errors : append(vErrors, validate252.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate219(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate219.errors : append(vErrors, validate219.errors);
+      if (!validate252(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate252.errors : append(vErrors, validate252.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate219(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate219.errors : append(vErrors, validate219.errors);
+      if (!validate252(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate252.errors : append(vErrors, validate252.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate228(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate228.errors : append(vErrors, validate228.errors);
+      if (!validate261(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate261.errors : append(vErrors, validate261.errors);
         errors = vErrors.length;
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate232(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate232.errors : append(vErrors, validate232.errors);
+      if (!validate265(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate265.errors : append(vErrors, validate265.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate219(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate219.errors : append(vErrors, validate219.errors);
+      if (!validate252(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate252.errors : append(vErrors, validate252.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate219(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate219.errors : append(vErrors, validate219.errors);
+      if (!validate252(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate252.errors : append(vErrors, validate252.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate238(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate238.errors : append(vErrors, validate238.errors);
+      if (!validate271(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate271.errors : append(vErrors, validate271.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate228(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate228.errors : append(vErrors, validate228.errors);
+      if (!validate261(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate261.errors : append(vErrors, validate261.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate228(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate228.errors : append(vErrors, validate228.errors);
+      if (!validate261(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate261.errors : append(vErrors, validate261.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate219(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate219.errors : append(vErrors, validate219.errors);
+      if (!validate252(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate252.errors : append(vErrors, validate252.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate219(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate219.errors : append(vErrors, validate219.errors);
+      if (!validate252(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate252.errors : append(vErrors, validate252.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate219(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate219.errors : append(vErrors, validate219.errors);
+      if (!validate252(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate252.errors : append(vErrors, validate252.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate238(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate238.errors : append(vErrors, validate238.errors);
+      if (!validate271(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate271.errors : append(vErrors, validate271.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate238(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate238.errors : append(vErrors, validate238.errors);
+      if (!validate271(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate271.errors : append(vErrors, validate271.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate238(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate238.errors : append(vErrors, validate238.errors);
+      if (!validate271(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate271.errors : append(vErrors, validate271.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate238(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate238.errors : append(vErrors, validate238.errors);
+      if (!validate271(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate271.errors : append(vErrors, validate271.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate238(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate238.errors : append(vErrors, validate238.errors);
+      if (!validate271(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate271.errors : append(vErrors, validate271.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate238(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate238.errors : append(vErrors, validate238.errors);
+      if (!validate271(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate271.errors : append(vErrors, validate271.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate238(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate238.errors : append(vErrors, validate238.errors);
+      if (!validate271(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate271.errors : append(vErrors, validate271.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate238(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate238.errors : append(vErrors, validate238.errors);
+      if (!validate271(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate271.errors : append(vErrors, validate271.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate238(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate238.errors : append(vErrors, validate238.errors);
+      if (!validate271(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate271.errors : append(vErrors, validate271.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate238(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate238.errors : append(vErrors, validate238.errors);
+      if (!validate271(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate271.errors : append(vErrors, validate271.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate238(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate238.errors : append(vErrors, validate238.errors);
+      if (!validate271(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate271.errors : append(vErrors, validate271.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate238(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate238.errors : append(vErrors, validate238.errors);
+      if (!validate271(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate271.errors : append(vErrors, validate271.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate238(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate238.errors : append(vErrors, validate238.errors);
+      if (!validate271(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate271.errors : append(vErrors, validate271.errors);
         errors = vErrors.length;
       }
     }
     if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate232(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate232.errors : append(vErrors, validate232.errors);
+      if (!validate265(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate265.errors : append(vErrors, validate265.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate219(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate219.errors : append(vErrors, validate219.errors);
+      if (!validate252(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate252.errors : append(vErrors, validate252.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate219(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate219.errors : append(vErrors, validate219.errors);
+      if (!validate252(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate252.errors : append(vErrors, validate252.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate263(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate263.errors : append(vErrors, validate263.errors);
+      if (!validate296(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate296.errors : append(vErrors, validate296.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate238(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate238.errors : append(vErrors, validate238.errors);
+      if (!validate271(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate271.errors : append(vErrors, validate271.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate219(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate219.errors : append(vErrors, validate219.errors);
+      if (!validate252(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate252.errors : append(vErrors, validate252.errors);
         errors = vErrors.length;
       }
     }
@@ -20144,14 +24966,14 @@ function validate218(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate218.errors = vErrors;
+  validate251.errors = vErrors;
   return errors === 0;
 }
-validate218.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate272(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate251.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate305(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate272.evaluated;
+  const evaluated0 = validate305.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -20291,14 +25113,14 @@ function validate272(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate272.errors = vErrors;
+  validate305.errors = vErrors;
   return errors === 0;
 }
-validate272.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate271(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate305.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate304(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate271.evaluated;
+  const evaluated0 = validate304.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -20350,8 +25172,8 @@ function validate271(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate272(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate272.errors : append(vErrors, validate272.errors);
+  if (!validate305(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate305.errors : append(vErrors, validate305.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -20392,15 +25214,15 @@ function validate271(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate271.errors = vErrors;
+  validate304.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate271.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate270(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate304.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate303(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate270.evaluated;
+  const evaluated0 = validate303.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -20438,14 +25260,14 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate271(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate271.errors : append(vErrors, validate271.errors);
+      if (!validate304(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate304.errors : append(vErrors, validate304.errors);
         errors = vErrors.length;
       }
     }
     if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate271(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate271.errors : append(vErrors, validate271.errors);
+      if (!validate304(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate304.errors : append(vErrors, validate304.errors);
         errors = vErrors.length;
       }
     }
@@ -20458,16 +25280,16 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate270.errors = vErrors;
+  validate303.errors = vErrors;
   return errors === 0;
 }
-validate270.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema453 = { type: "object", additionalProperties: false, required: ["query", "fields"], properties: { query: { $ref: "#/$defs/SearchText" }, fields: { type: "array", minItems: 1, maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/WordsField" } } }, type: { type: "string", enum: ["best_fields", "most_fields", "phrase"] }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
-var schema455 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
-function validate277(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate303.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema560 = { type: "object", additionalProperties: false, required: ["query", "fields"], properties: { query: { $ref: "#/$defs/SearchText" }, fields: { type: "array", minItems: 1, maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/WordsField" } } }, type: { type: "string", enum: ["best_fields", "most_fields", "phrase"] }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
+var schema562 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
+function validate310(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate277.evaluated;
+  const evaluated0 = validate310.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -20585,7 +25407,7 @@ function validate277(data, { instancePath = "", parentData, parentDataProperty, 
               errors++;
             }
             if (!(data2 === "_org" || data2 === "objectId" || data2 === "objectType" || data2 === "planType" || data2 === "planName" || data2 === "planName.keyword" || data2 === "issuer" || data2 === "state" || data2 === "market" || data2 === "metalLevel" || data2 === "name" || data2 === "name.keyword" || data2 === "code" || data2 === "deductibleApplies")) {
-              const err9 = { instancePath: instancePath + "/fields/" + i0, schemaPath: "#/$defs/WordsField/enum", keyword: "enum", params: { allowedValues: schema455.enum }, message: "must be equal to one of the allowed values" };
+              const err9 = { instancePath: instancePath + "/fields/" + i0, schemaPath: "#/$defs/WordsField/enum", keyword: "enum", params: { allowedValues: schema562.enum }, message: "must be equal to one of the allowed values" };
               if (vErrors === null) {
                 vErrors = [err9];
               } else {
@@ -20648,7 +25470,7 @@ function validate277(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data3 === "best_fields" || data3 === "most_fields" || data3 === "phrase")) {
-        const err15 = { instancePath: instancePath + "/type", schemaPath: "#/properties/type/enum", keyword: "enum", params: { allowedValues: schema453.properties.type.enum }, message: "must be equal to one of the allowed values" };
+        const err15 = { instancePath: instancePath + "/type", schemaPath: "#/properties/type/enum", keyword: "enum", params: { allowedValues: schema560.properties.type.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err15];
         } else {
@@ -20669,7 +25491,7 @@ function validate277(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data4 === "or" || data4 === "and")) {
-        const err17 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema453.properties.operator.enum }, message: "must be equal to one of the allowed values" };
+        const err17 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema560.properties.operator.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err17];
         } else {
@@ -20718,15 +25540,15 @@ function validate277(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate277.errors = vErrors;
+  validate310.errors = vErrors;
   return errors === 0;
 }
-validate277.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema457 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermText" }, planId: { $ref: "#/$defs/TermText" }, relation: { $ref: "#/$defs/TermRelation" }, revision: { $ref: "#/$defs/TermNumber" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, creationDate: { $ref: "#/$defs/TermDate" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, planYear: { $ref: "#/$defs/TermNumber" }, validFrom: { $ref: "#/$defs/TermDate" }, validTo: { $ref: "#/$defs/TermDate" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, birthCost: { $ref: "#/$defs/TermNumber" }, diabetesCost: { $ref: "#/$defs/TermNumber" }, fractureCost: { $ref: "#/$defs/TermNumber" }, deductible: { $ref: "#/$defs/TermNumber" }, copay: { $ref: "#/$defs/TermNumber" }, familyDeductible: { $ref: "#/$defs/TermNumber" }, drugDeductible: { $ref: "#/$defs/TermNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermNumber" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, covered: { $ref: "#/$defs/TermFlag" }, coinsurance: { $ref: "#/$defs/TermNumber" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
-function validate281(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate310.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema564 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermText" }, planId: { $ref: "#/$defs/TermText" }, relation: { $ref: "#/$defs/TermRelation" }, revision: { $ref: "#/$defs/TermNumber" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, creationDate: { $ref: "#/$defs/TermDate" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, planYear: { $ref: "#/$defs/TermNumber" }, validFrom: { $ref: "#/$defs/TermDate" }, validTo: { $ref: "#/$defs/TermDate" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, birthCost: { $ref: "#/$defs/TermNumber" }, diabetesCost: { $ref: "#/$defs/TermNumber" }, fractureCost: { $ref: "#/$defs/TermNumber" }, deductible: { $ref: "#/$defs/TermNumber" }, copay: { $ref: "#/$defs/TermNumber" }, familyDeductible: { $ref: "#/$defs/TermNumber" }, drugDeductible: { $ref: "#/$defs/TermNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermNumber" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, covered: { $ref: "#/$defs/TermFlag" }, coinsurance: { $ref: "#/$defs/TermNumber" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
+function validate314(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate281.evaluated;
+  const evaluated0 = validate314.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -20834,14 +25656,14 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate281.errors = vErrors;
+  validate314.errors = vErrors;
   return errors === 0;
 }
-validate281.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate280(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate314.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate313(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate280.evaluated;
+  const evaluated0 = validate313.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -20893,8 +25715,8 @@ function validate280(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate281(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate281.errors : append(vErrors, validate281.errors);
+  if (!validate314(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate314.errors : append(vErrors, validate314.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -20935,16 +25757,16 @@ function validate280(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate280.errors = vErrors;
+  validate313.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate280.evaluated = { dynamicProps: true, dynamicItems: false };
-var schema463 = { type: "string", enum: ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-function validate286(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate313.evaluated = { dynamicProps: true, dynamicItems: false };
+var schema570 = { type: "string", enum: ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+function validate319(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate286.evaluated;
+  const evaluated0 = validate319.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -20984,7 +25806,7 @@ function validate286(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "plan" || data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err3 = { instancePath: instancePath + "/value", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema463.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/value", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema570.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -21033,14 +25855,14 @@ function validate286(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate286.errors = vErrors;
+  validate319.errors = vErrors;
   return errors === 0;
 }
-validate286.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate285(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate319.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate318(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate285.evaluated;
+  const evaluated0 = validate318.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -21061,7 +25883,7 @@ function validate285(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "plan" || data === "planCostShare" || data === "linkedPlanService" || data === "linkedService" || data === "planserviceCostShare" || data === "benefit" || data === "planCostShares" || data === "linkedPlanServices" || data === "planserviceCostShares" || data === "benefits")) {
-    const err1 = { instancePath, schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema463.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema570.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -21073,8 +25895,8 @@ function validate285(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs4 = errors;
-  if (!validate286(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
+  if (!validate319(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs4 === errors;
@@ -21115,15 +25937,15 @@ function validate285(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate285.errors = vErrors;
+  validate318.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate285.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate290(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate318.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate323(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate290.evaluated;
+  const evaluated0 = validate323.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -21203,14 +26025,14 @@ function validate290(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate290.errors = vErrors;
+  validate323.errors = vErrors;
   return errors === 0;
 }
-validate290.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate289(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate323.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate322(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate289.evaluated;
+  const evaluated0 = validate322.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -21234,8 +26056,8 @@ function validate289(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate290(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate290.errors : append(vErrors, validate290.errors);
+  if (!validate323(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate323.errors : append(vErrors, validate323.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -21276,15 +26098,15 @@ function validate289(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate289.errors = vErrors;
+  validate322.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate289.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate298(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate322.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate331(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate298.evaluated;
+  const evaluated0 = validate331.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -21464,14 +26286,14 @@ function validate298(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate298.errors = vErrors;
+  validate331.errors = vErrors;
   return errors === 0;
 }
-validate298.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate297(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate331.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate330(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate297.evaluated;
+  const evaluated0 = validate330.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -21595,8 +26417,8 @@ function validate297(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark4 = errors;
   const _errs9 = errors;
-  if (!validate298(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate298.errors : append(vErrors, validate298.errors);
+  if (!validate331(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate331.errors : append(vErrors, validate331.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
@@ -21637,15 +26459,15 @@ function validate297(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate297.errors = vErrors;
+  validate330.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate297.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate325(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate330.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate358(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate325.evaluated;
+  const evaluated0 = validate358.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -21724,14 +26546,14 @@ function validate325(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate325.errors = vErrors;
+  validate358.errors = vErrors;
   return errors === 0;
 }
-validate325.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate324(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate358.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate357(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate324.evaluated;
+  const evaluated0 = validate357.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -21755,8 +26577,8 @@ function validate324(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate325(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate325.errors : append(vErrors, validate325.errors);
+  if (!validate358(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate358.errors : append(vErrors, validate358.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -21797,15 +26619,15 @@ function validate324(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate324.errors = vErrors;
+  validate357.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate324.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate279(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate357.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate312(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate279.evaluated;
+  const evaluated0 = validate312.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -21832,7 +26654,7 @@ function validate279(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema457.properties, key0)) {
+      if (!func3.call(schema564.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -21843,212 +26665,212 @@ function validate279(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate280(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate280(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.relation !== undefined && func3.call(data, "relation")) {
-      if (!validate285(data.relation, { instancePath: instancePath + "/relation", parentData: data, parentDataProperty: "relation", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate285.errors : append(vErrors, validate285.errors);
+      if (!validate318(data.relation, { instancePath: instancePath + "/relation", parentData: data, parentDataProperty: "relation", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate318.errors : append(vErrors, validate318.errors);
         errors = vErrors.length;
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate289(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate322(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate280(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate280(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate280(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate280(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate297(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate297.errors : append(vErrors, validate297.errors);
+      if (!validate330(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate330.errors : append(vErrors, validate330.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate280(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate280(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate289(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate322(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate297(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate297.errors : append(vErrors, validate297.errors);
+      if (!validate330(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate330.errors : append(vErrors, validate330.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate297(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate297.errors : append(vErrors, validate297.errors);
+      if (!validate330(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate330.errors : append(vErrors, validate330.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate280(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate280(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate280(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate289(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate322(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate289(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate322(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate289(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate322(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate289(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate322(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate289(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate322(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate289(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate322(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate289(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate322(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate289(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate322(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate289(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate322(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate289(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate322(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate289(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate322(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate289(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate322(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate289(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate322(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate280(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate280(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate324(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate324.errors : append(vErrors, validate324.errors);
+      if (!validate357(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate357.errors : append(vErrors, validate357.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate289(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate322(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate280(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
@@ -22061,15 +26883,15 @@ function validate279(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate279.errors = vErrors;
+  validate312.errors = vErrors;
   return errors === 0;
 }
-validate279.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema478 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermsText" }, planId: { $ref: "#/$defs/TermsText" }, _org: { $ref: "#/$defs/TermsText" }, objectId: { $ref: "#/$defs/TermsText" }, objectType: { $ref: "#/$defs/TermsText" }, planType: { $ref: "#/$defs/TermsText" }, creationDate: { $ref: "#/$defs/TermsDate" }, "planName.keyword": { $ref: "#/$defs/TermsText" }, issuer: { $ref: "#/$defs/TermsText" }, planYear: { $ref: "#/$defs/TermsNumber" }, validFrom: { $ref: "#/$defs/TermsDate" }, validTo: { $ref: "#/$defs/TermsDate" }, state: { $ref: "#/$defs/TermsText" }, market: { $ref: "#/$defs/TermsText" }, metalLevel: { $ref: "#/$defs/TermsText" }, birthCost: { $ref: "#/$defs/TermsNumber" }, diabetesCost: { $ref: "#/$defs/TermsNumber" }, fractureCost: { $ref: "#/$defs/TermsNumber" }, deductible: { $ref: "#/$defs/TermsNumber" }, copay: { $ref: "#/$defs/TermsNumber" }, familyDeductible: { $ref: "#/$defs/TermsNumber" }, drugDeductible: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermsNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermsNumber" }, "name.keyword": { $ref: "#/$defs/TermsText" }, code: { $ref: "#/$defs/TermsText" }, coinsurance: { $ref: "#/$defs/TermsNumber" }, deductibleApplies: { $ref: "#/$defs/TermsText" } } };
-function validate332(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate312.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema585 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermsText" }, planId: { $ref: "#/$defs/TermsText" }, _org: { $ref: "#/$defs/TermsText" }, objectId: { $ref: "#/$defs/TermsText" }, objectType: { $ref: "#/$defs/TermsText" }, planType: { $ref: "#/$defs/TermsText" }, creationDate: { $ref: "#/$defs/TermsDate" }, "planName.keyword": { $ref: "#/$defs/TermsText" }, issuer: { $ref: "#/$defs/TermsText" }, planYear: { $ref: "#/$defs/TermsNumber" }, validFrom: { $ref: "#/$defs/TermsDate" }, validTo: { $ref: "#/$defs/TermsDate" }, state: { $ref: "#/$defs/TermsText" }, market: { $ref: "#/$defs/TermsText" }, metalLevel: { $ref: "#/$defs/TermsText" }, birthCost: { $ref: "#/$defs/TermsNumber" }, diabetesCost: { $ref: "#/$defs/TermsNumber" }, fractureCost: { $ref: "#/$defs/TermsNumber" }, deductible: { $ref: "#/$defs/TermsNumber" }, copay: { $ref: "#/$defs/TermsNumber" }, familyDeductible: { $ref: "#/$defs/TermsNumber" }, drugDeductible: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermsNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermsNumber" }, "name.keyword": { $ref: "#/$defs/TermsText" }, code: { $ref: "#/$defs/TermsText" }, coinsurance: { $ref: "#/$defs/TermsNumber" }, deductibleApplies: { $ref: "#/$defs/TermsText" } } };
+function validate365(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate332.evaluated;
+  const evaluated0 = validate365.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -22187,15 +27009,15 @@ function validate332(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate332.errors = vErrors;
+  validate365.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate332.evaluated = { dynamicProps: false, dynamicItems: true };
-function validate339(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate365.evaluated = { dynamicProps: false, dynamicItems: true };
+function validate372(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate339.evaluated;
+  const evaluated0 = validate372.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -22385,15 +27207,15 @@ function validate339(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate339.errors = vErrors;
+  validate372.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate339.evaluated = { dynamicProps: false, dynamicItems: true };
-function validate331(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate372.evaluated = { dynamicProps: false, dynamicItems: true };
+function validate364(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate331.evaluated;
+  const evaluated0 = validate364.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -22420,7 +27242,7 @@ function validate331(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema478.properties, key0)) {
+      if (!func3.call(schema585.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -22431,56 +27253,56 @@ function validate331(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate332(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate365(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate332(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate365(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate332(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate365(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate332(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate365(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate332(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate365(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate332(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate365(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate339(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate339.errors : append(vErrors, validate339.errors);
+      if (!validate372(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate372.errors : append(vErrors, validate372.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate332(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate365(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate332(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate365(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
         errors = vErrors.length;
       }
     }
@@ -22568,32 +27390,32 @@ function validate331(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate339(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate339.errors : append(vErrors, validate339.errors);
+      if (!validate372(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate372.errors : append(vErrors, validate372.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate339(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate339.errors : append(vErrors, validate339.errors);
+      if (!validate372(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate372.errors : append(vErrors, validate372.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate332(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate365(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate332(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate365(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate332(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate365(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
         errors = vErrors.length;
       }
     }
@@ -23677,14 +28499,14 @@ function validate331(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate332(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate365(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate332(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate365(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
         errors = vErrors.length;
       }
     }
@@ -23772,8 +28594,8 @@ function validate331(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate332(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate365(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
         errors = vErrors.length;
       }
     }
@@ -23786,15 +28608,15 @@ function validate331(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate331.errors = vErrors;
+  validate364.errors = vErrors;
   return errors === 0;
 }
-validate331.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema498 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { revision: { $ref: "#/$defs/RangeNumber" }, creationDate: { $ref: "#/$defs/RangeDate" }, planYear: { $ref: "#/$defs/RangeNumber" }, validFrom: { $ref: "#/$defs/RangeDate" }, validTo: { $ref: "#/$defs/RangeDate" }, birthCost: { $ref: "#/$defs/RangeNumber" }, diabetesCost: { $ref: "#/$defs/RangeNumber" }, fractureCost: { $ref: "#/$defs/RangeNumber" }, deductible: { $ref: "#/$defs/RangeNumber" }, copay: { $ref: "#/$defs/RangeNumber" }, familyDeductible: { $ref: "#/$defs/RangeNumber" }, drugDeductible: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductible: { $ref: "#/$defs/RangeNumber" }, outOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/RangeNumber" }, coinsurance: { $ref: "#/$defs/RangeNumber" } } };
-function validate353(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate364.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema605 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { revision: { $ref: "#/$defs/RangeNumber" }, creationDate: { $ref: "#/$defs/RangeDate" }, planYear: { $ref: "#/$defs/RangeNumber" }, validFrom: { $ref: "#/$defs/RangeDate" }, validTo: { $ref: "#/$defs/RangeDate" }, birthCost: { $ref: "#/$defs/RangeNumber" }, diabetesCost: { $ref: "#/$defs/RangeNumber" }, fractureCost: { $ref: "#/$defs/RangeNumber" }, deductible: { $ref: "#/$defs/RangeNumber" }, copay: { $ref: "#/$defs/RangeNumber" }, familyDeductible: { $ref: "#/$defs/RangeNumber" }, drugDeductible: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductible: { $ref: "#/$defs/RangeNumber" }, outOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/RangeNumber" }, coinsurance: { $ref: "#/$defs/RangeNumber" } } };
+function validate386(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate353.evaluated;
+  const evaluated0 = validate386.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -23910,14 +28732,14 @@ function validate353(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate353.errors = vErrors;
+  validate386.errors = vErrors;
   return errors === 0;
 }
-validate353.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate355(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate386.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate388(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate355.evaluated;
+  const evaluated0 = validate388.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -24433,14 +29255,14 @@ function validate355(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate355.errors = vErrors;
+  validate388.errors = vErrors;
   return errors === 0;
 }
-validate355.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate352(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate388.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate385(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate352.evaluated;
+  const evaluated0 = validate385.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -24467,7 +29289,7 @@ function validate352(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema498.properties, key0)) {
+      if (!func3.call(schema605.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["revision", "creationDate", "planYear", "validFrom", "validTo", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -24478,116 +29300,116 @@ function validate352(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate353(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
+      if (!validate386(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate386.errors : append(vErrors, validate386.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate355(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate355.errors : append(vErrors, validate355.errors);
+      if (!validate388(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate388.errors : append(vErrors, validate388.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate353(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
+      if (!validate386(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate386.errors : append(vErrors, validate386.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate355(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate355.errors : append(vErrors, validate355.errors);
+      if (!validate388(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate388.errors : append(vErrors, validate388.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate355(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate355.errors : append(vErrors, validate355.errors);
+      if (!validate388(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate388.errors : append(vErrors, validate388.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate353(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
+      if (!validate386(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate386.errors : append(vErrors, validate386.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate353(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
+      if (!validate386(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate386.errors : append(vErrors, validate386.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate353(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
+      if (!validate386(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate386.errors : append(vErrors, validate386.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate353(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
+      if (!validate386(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate386.errors : append(vErrors, validate386.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate353(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
+      if (!validate386(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate386.errors : append(vErrors, validate386.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate353(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
+      if (!validate386(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate386.errors : append(vErrors, validate386.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate353(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
+      if (!validate386(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate386.errors : append(vErrors, validate386.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate353(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
+      if (!validate386(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate386.errors : append(vErrors, validate386.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate353(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
+      if (!validate386(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate386.errors : append(vErrors, validate386.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate353(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
+      if (!validate386(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate386.errors : append(vErrors, validate386.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate353(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
+      if (!validate386(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate386.errors : append(vErrors, validate386.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate353(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
+      if (!validate386(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate386.errors : append(vErrors, validate386.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate353(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
+      if (!validate386(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate386.errors : append(vErrors, validate386.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate353(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
+      if (!validate386(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate386.errors : append(vErrors, validate386.errors);
         errors = vErrors.length;
       }
     }
@@ -24600,15 +29422,15 @@ function validate352(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate352.errors = vErrors;
+  validate385.errors = vErrors;
   return errors === 0;
 }
-validate352.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema508 = { type: "string", enum: ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate375(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate385.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema615 = { type: "string", enum: ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate408(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate375.evaluated;
+  const evaluated0 = validate408.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -24648,7 +29470,7 @@ function validate375(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planId" || data0 === "relation" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/AnyField/enum", keyword: "enum", params: { allowedValues: schema508.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/AnyField/enum", keyword: "enum", params: { allowedValues: schema615.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -24697,15 +29519,15 @@ function validate375(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate375.errors = vErrors;
+  validate408.errors = vErrors;
   return errors === 0;
 }
-validate375.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema510 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { planId: { $ref: "#/$defs/TermText" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
-function validate377(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate408.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema617 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { planId: { $ref: "#/$defs/TermText" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
+function validate410(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate377.evaluated;
+  const evaluated0 = validate410.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -24732,7 +29554,7 @@ function validate377(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema510.properties, key0)) {
+      if (!func3.call(schema617.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planId", "_org", "objectId", "objectType", "planType", "planName.keyword", "issuer", "state", "market", "metalLevel", "name.keyword", "code", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -24743,80 +29565,80 @@ function validate377(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate280(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate280(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate280(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate280(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate280(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate280(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate280(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate280(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate280(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate280(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate280(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate280(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate280(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+      if (!validate313(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
@@ -24829,14 +29651,14 @@ function validate377(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate377.errors = vErrors;
+  validate410.errors = vErrors;
   return errors === 0;
 }
-validate377.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate392(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate410.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate425(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate392.evaluated;
+  const evaluated0 = validate425.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -24865,8 +29687,8 @@ function validate392(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.values !== undefined && func3.call(data, "values")) {
-      if (!validate332(data.values, { instancePath: instancePath + "/values", parentData: data, parentDataProperty: "values", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate365(data.values, { instancePath: instancePath + "/values", parentData: data, parentDataProperty: "values", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
         errors = vErrors.length;
       }
     }
@@ -24910,15 +29732,15 @@ function validate392(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate392.errors = vErrors;
+  validate425.errors = vErrors;
   return errors === 0;
 }
-validate392.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var wrapper0 = { validate: validate217 };
-function validate396(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate425.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var wrapper0 = { validate: validate250 };
+function validate429(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate396.evaluated;
+  const evaluated0 = validate429.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -25048,16 +29870,16 @@ function validate396(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate396.errors = vErrors;
+  validate429.errors = vErrors;
   evaluated0.props = props0;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate396.evaluated = { dynamicProps: true, dynamicItems: true };
-function validate395(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate429.evaluated = { dynamicProps: true, dynamicItems: true };
+function validate428(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate395.evaluated;
+  const evaluated0 = validate428.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -25077,26 +29899,26 @@ function validate395(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.must !== undefined && func3.call(data, "must")) {
-      if (!validate396(data.must, { instancePath: instancePath + "/must", parentData: data, parentDataProperty: "must", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate396.errors : append(vErrors, validate396.errors);
+      if (!validate429(data.must, { instancePath: instancePath + "/must", parentData: data, parentDataProperty: "must", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate396(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate396.errors : append(vErrors, validate396.errors);
+      if (!validate429(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
     if (data.should !== undefined && func3.call(data, "should")) {
-      if (!validate396(data.should, { instancePath: instancePath + "/should", parentData: data, parentDataProperty: "should", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate396.errors : append(vErrors, validate396.errors);
+      if (!validate429(data.should, { instancePath: instancePath + "/should", parentData: data, parentDataProperty: "should", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
     if (data.must_not !== undefined && func3.call(data, "must_not")) {
-      if (!validate396(data.must_not, { instancePath: instancePath + "/must_not", parentData: data, parentDataProperty: "must_not", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate396.errors : append(vErrors, validate396.errors);
+      if (!validate429(data.must_not, { instancePath: instancePath + "/must_not", parentData: data, parentDataProperty: "must_not", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
@@ -25172,20 +29994,20 @@ function validate395(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate395.errors = vErrors;
+  validate428.errors = vErrors;
   return errors === 0;
 }
-validate395.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema516 = { type: "object", additionalProperties: false, required: ["type", "query"], properties: { type: { $ref: "#/$defs/ChildRelation" }, query: { $ref: "#/$defs/SearchQuery" }, score_mode: { type: "string", enum: ["none", "avg", "sum", "max", "min"] }, min_children: { type: "integer", minimum: 1, maximum: 1000 }, max_children: { type: "integer", minimum: 1, maximum: 1000 }, inner_hits: { $ref: "#/$defs/SearchInnerHits" }, boost: { $ref: "#/$defs/Boost" } } };
-var schema517 = { type: "string", enum: ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-var schema521 = { type: "string", enum: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-var schema522 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _score: { $ref: "#/$defs/SortOrder" }, planId: { $ref: "#/$defs/SortOrder" }, revision: { $ref: "#/$defs/SortOrder" }, _org: { $ref: "#/$defs/SortOrder" }, objectId: { $ref: "#/$defs/SortOrder" }, objectType: { $ref: "#/$defs/SortOrder" }, planType: { $ref: "#/$defs/SortOrder" }, creationDate: { $ref: "#/$defs/SortOrder" }, "planName.keyword": { $ref: "#/$defs/SortOrder" }, issuer: { $ref: "#/$defs/SortOrder" }, planYear: { $ref: "#/$defs/SortOrder" }, validFrom: { $ref: "#/$defs/SortOrder" }, validTo: { $ref: "#/$defs/SortOrder" }, state: { $ref: "#/$defs/SortOrder" }, market: { $ref: "#/$defs/SortOrder" }, metalLevel: { $ref: "#/$defs/SortOrder" }, birthCost: { $ref: "#/$defs/SortOrder" }, diabetesCost: { $ref: "#/$defs/SortOrder" }, fractureCost: { $ref: "#/$defs/SortOrder" }, deductible: { $ref: "#/$defs/SortOrder" }, copay: { $ref: "#/$defs/SortOrder" }, familyDeductible: { $ref: "#/$defs/SortOrder" }, drugDeductible: { $ref: "#/$defs/SortOrder" }, familyDrugDeductible: { $ref: "#/$defs/SortOrder" }, outOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/SortOrder" }, "name.keyword": { $ref: "#/$defs/SortOrder" }, code: { $ref: "#/$defs/SortOrder" }, covered: { $ref: "#/$defs/SortOrder" }, coinsurance: { $ref: "#/$defs/SortOrder" }, deductibleApplies: { $ref: "#/$defs/SortOrder" } } };
-var schema523 = { anyOf: [{ title: "asc or desc", type: "string", enum: ["asc", "desc"] }, { title: "an object with order", $ref: "#/$defs/SortOrderOptions" }] };
-var schema524 = { type: "object", additionalProperties: false, required: ["order"], properties: { order: { type: "string", enum: ["asc", "desc"] }, missing: { type: "string", enum: ["_first", "_last"] } } };
-function validate406(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate428.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema623 = { type: "object", additionalProperties: false, required: ["type", "query"], properties: { type: { $ref: "#/$defs/ChildRelation" }, query: { $ref: "#/$defs/SearchQuery" }, score_mode: { type: "string", enum: ["none", "avg", "sum", "max", "min"] }, min_children: { type: "integer", minimum: 1, maximum: 1000 }, max_children: { type: "integer", minimum: 1, maximum: 1000 }, inner_hits: { $ref: "#/$defs/SearchInnerHits" }, boost: { $ref: "#/$defs/Boost" } } };
+var schema624 = { type: "string", enum: ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+var schema628 = { type: "string", enum: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+var schema629 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _score: { $ref: "#/$defs/SortOrder" }, planId: { $ref: "#/$defs/SortOrder" }, revision: { $ref: "#/$defs/SortOrder" }, _org: { $ref: "#/$defs/SortOrder" }, objectId: { $ref: "#/$defs/SortOrder" }, objectType: { $ref: "#/$defs/SortOrder" }, planType: { $ref: "#/$defs/SortOrder" }, creationDate: { $ref: "#/$defs/SortOrder" }, "planName.keyword": { $ref: "#/$defs/SortOrder" }, issuer: { $ref: "#/$defs/SortOrder" }, planYear: { $ref: "#/$defs/SortOrder" }, validFrom: { $ref: "#/$defs/SortOrder" }, validTo: { $ref: "#/$defs/SortOrder" }, state: { $ref: "#/$defs/SortOrder" }, market: { $ref: "#/$defs/SortOrder" }, metalLevel: { $ref: "#/$defs/SortOrder" }, birthCost: { $ref: "#/$defs/SortOrder" }, diabetesCost: { $ref: "#/$defs/SortOrder" }, fractureCost: { $ref: "#/$defs/SortOrder" }, deductible: { $ref: "#/$defs/SortOrder" }, copay: { $ref: "#/$defs/SortOrder" }, familyDeductible: { $ref: "#/$defs/SortOrder" }, drugDeductible: { $ref: "#/$defs/SortOrder" }, familyDrugDeductible: { $ref: "#/$defs/SortOrder" }, outOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/SortOrder" }, "name.keyword": { $ref: "#/$defs/SortOrder" }, code: { $ref: "#/$defs/SortOrder" }, covered: { $ref: "#/$defs/SortOrder" }, coinsurance: { $ref: "#/$defs/SortOrder" }, deductibleApplies: { $ref: "#/$defs/SortOrder" } } };
+var schema630 = { anyOf: [{ title: "asc or desc", type: "string", enum: ["asc", "desc"] }, { title: "an object with order", $ref: "#/$defs/SortOrderOptions" }] };
+var schema631 = { type: "object", additionalProperties: false, required: ["order"], properties: { order: { type: "string", enum: ["asc", "desc"] }, missing: { type: "string", enum: ["_first", "_last"] } } };
+function validate439(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate406.evaluated;
+  const evaluated0 = validate439.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -25206,7 +30028,7 @@ function validate406(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "asc" || data === "desc")) {
-    const err1 = { instancePath, schemaPath: "#/anyOf/0/enum", keyword: "enum", params: { allowedValues: schema523.anyOf[0].enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/anyOf/0/enum", keyword: "enum", params: { allowedValues: schema630.anyOf[0].enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -25251,7 +30073,7 @@ function validate406(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "asc" || data0 === "desc")) {
-        const err5 = { instancePath: instancePath + "/order", schemaPath: "#/$defs/SortOrderOptions/properties/order/enum", keyword: "enum", params: { allowedValues: schema524.properties.order.enum }, message: "must be equal to one of the allowed values" };
+        const err5 = { instancePath: instancePath + "/order", schemaPath: "#/$defs/SortOrderOptions/properties/order/enum", keyword: "enum", params: { allowedValues: schema631.properties.order.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -25272,7 +30094,7 @@ function validate406(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "_first" || data1 === "_last")) {
-        const err7 = { instancePath: instancePath + "/missing", schemaPath: "#/$defs/SortOrderOptions/properties/missing/enum", keyword: "enum", params: { allowedValues: schema524.properties.missing.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/missing", schemaPath: "#/$defs/SortOrderOptions/properties/missing/enum", keyword: "enum", params: { allowedValues: schema631.properties.missing.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -25328,15 +30150,15 @@ function validate406(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate406.errors = vErrors;
+  validate439.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate406.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate405(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate439.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate438(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate405.evaluated;
+  const evaluated0 = validate438.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -25363,7 +30185,7 @@ function validate405(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema522.properties, key0)) {
+      if (!func3.call(schema629.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -25374,206 +30196,206 @@ function validate405(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._score !== undefined && func3.call(data, "_score")) {
-      if (!validate406(data._score, { instancePath: instancePath + "/_score", parentData: data, parentDataProperty: "_score", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data._score, { instancePath: instancePath + "/_score", parentData: data, parentDataProperty: "_score", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate406(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate406(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate406(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate406(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate406(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate406(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate406(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate406(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate406(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate406(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate406(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate406(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate406(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate406(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate406(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate406(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate406(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate406(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate406(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate406(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate406(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate406(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate406(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate406(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate406(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate406(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate406(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate406(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate406(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate406(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate406(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate406(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate406(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
+      if (!validate439(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
@@ -25586,14 +30408,14 @@ function validate405(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate405.errors = vErrors;
+  validate438.errors = vErrors;
   return errors === 0;
 }
-validate405.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate404(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate438.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate437(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate404.evaluated;
+  const evaluated0 = validate437.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -25643,7 +30465,7 @@ function validate404(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "_score" || data0 === "planId" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SortField/enum", keyword: "enum", params: { allowedValues: schema521.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SortField/enum", keyword: "enum", params: { allowedValues: schema628.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -25655,8 +30477,8 @@ function validate404(data, { instancePath = "", parentData, parentDataProperty, 
         valid3 = valid3 || _valid1;
         const _mark1 = errors;
         const _errs9 = errors;
-        if (!validate405(data0, { instancePath: instancePath + "/" + i0, parentData: data, parentDataProperty: i0, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
+        if (!validate438(data0, { instancePath: instancePath + "/" + i0, parentData: data, parentDataProperty: i0, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate438.errors : append(vErrors, validate438.errors);
           errors = vErrors.length;
         }
         var _valid2 = _errs9 === errors;
@@ -25730,16 +30552,16 @@ function validate404(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate404.errors = vErrors;
+  validate437.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate404.evaluated = { dynamicProps: false, dynamicItems: true };
-var schema525 = { type: "object", additionalProperties: false, required: ["fields"], properties: { fields: { $ref: "#/$defs/HighlightFields" }, pre_tags: { $ref: "#/$defs/HighlightTags" }, post_tags: { $ref: "#/$defs/HighlightTags" }, encoder: { type: "string", enum: ["default", "html"] } } };
-function validate444(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate437.evaluated = { dynamicProps: false, dynamicItems: true };
+var schema632 = { type: "object", additionalProperties: false, required: ["fields"], properties: { fields: { $ref: "#/$defs/HighlightFields" }, pre_tags: { $ref: "#/$defs/HighlightTags" }, post_tags: { $ref: "#/$defs/HighlightTags" }, encoder: { type: "string", enum: ["default", "html"] } } };
+function validate477(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate444.evaluated;
+  const evaluated0 = validate477.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -25952,14 +30774,14 @@ function validate444(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate444.errors = vErrors;
+  validate477.errors = vErrors;
   return errors === 0;
 }
-validate444.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate443(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate477.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate476(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate443.evaluated;
+  const evaluated0 = validate476.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -25988,8 +30810,8 @@ function validate443(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.fields !== undefined && func3.call(data, "fields")) {
-      if (!validate444(data.fields, { instancePath: instancePath + "/fields", parentData: data, parentDataProperty: "fields", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate444.errors : append(vErrors, validate444.errors);
+      if (!validate477(data.fields, { instancePath: instancePath + "/fields", parentData: data, parentDataProperty: "fields", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate477.errors : append(vErrors, validate477.errors);
         errors = vErrors.length;
       }
     }
@@ -26227,7 +31049,7 @@ function validate443(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data5 === "default" || data5 === "html")) {
-        const err21 = { instancePath: instancePath + "/encoder", schemaPath: "#/properties/encoder/enum", keyword: "enum", params: { allowedValues: schema525.properties.encoder.enum }, message: "must be equal to one of the allowed values" };
+        const err21 = { instancePath: instancePath + "/encoder", schemaPath: "#/properties/encoder/enum", keyword: "enum", params: { allowedValues: schema632.properties.encoder.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err21];
         } else {
@@ -26245,15 +31067,15 @@ function validate443(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate443.errors = vErrors;
+  validate476.errors = vErrors;
   return errors === 0;
 }
-validate443.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema532 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate449(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate476.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema639 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate482(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate449.evaluated;
+  const evaluated0 = validate482.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -26299,7 +31121,7 @@ function validate449(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema532.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema639.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -26343,15 +31165,15 @@ function validate449(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate449.errors = vErrors;
+  validate482.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate449.evaluated = { dynamicProps: false, dynamicItems: true };
-function validate448(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate482.evaluated = { dynamicProps: false, dynamicItems: true };
+function validate481(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate448.evaluated;
+  const evaluated0 = validate481.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -26371,14 +31193,14 @@ function validate448(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.includes !== undefined && func3.call(data, "includes")) {
-      if (!validate449(data.includes, { instancePath: instancePath + "/includes", parentData: data, parentDataProperty: "includes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate482(data.includes, { instancePath: instancePath + "/includes", parentData: data, parentDataProperty: "includes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate482.errors : append(vErrors, validate482.errors);
         errors = vErrors.length;
       }
     }
     if (data.excludes !== undefined && func3.call(data, "excludes")) {
-      if (!validate449(data.excludes, { instancePath: instancePath + "/excludes", parentData: data, parentDataProperty: "excludes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate482(data.excludes, { instancePath: instancePath + "/excludes", parentData: data, parentDataProperty: "excludes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate482.errors : append(vErrors, validate482.errors);
         errors = vErrors.length;
       }
     }
@@ -26391,14 +31213,14 @@ function validate448(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate448.errors = vErrors;
+  validate481.errors = vErrors;
   return errors === 0;
 }
-validate448.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate447(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate481.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate480(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate447.evaluated;
+  const evaluated0 = validate480.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -26432,7 +31254,7 @@ function validate447(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "_org" || data === "objectId" || data === "objectType" || data === "planType" || data === "creationDate" || data === "planName" || data === "issuer" || data === "planYear" || data === "validFrom" || data === "validTo" || data === "state" || data === "market" || data === "metalLevel" || data === "birthCost" || data === "diabetesCost" || data === "fractureCost" || data === "deductible" || data === "copay" || data === "familyDeductible" || data === "drugDeductible" || data === "familyDrugDeductible" || data === "outOfPocketLimit" || data === "familyOutOfPocketLimit" || data === "familyDeductiblePerPerson" || data === "familyDrugDeductiblePerPerson" || data === "familyOutOfPocketLimitPerPerson" || data === "name" || data === "code" || data === "covered" || data === "coinsurance" || data === "deductibleApplies")) {
-    const err2 = { instancePath, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema532.enum }, message: "must be equal to one of the allowed values" };
+    const err2 = { instancePath, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema639.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err2];
     } else {
@@ -26483,7 +31305,7 @@ function validate447(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err5 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema532.enum }, message: "must be equal to one of the allowed values" };
+          const err5 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema639.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err5];
           } else {
@@ -26531,8 +31353,8 @@ function validate447(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid2;
   const _mark3 = errors;
   const _errs14 = errors;
-  if (!validate448(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
+  if (!validate481(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate481.errors : append(vErrors, validate481.errors);
     errors = vErrors.length;
   }
   var _valid4 = _errs14 === errors;
@@ -26573,16 +31395,16 @@ function validate447(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate447.errors = vErrors;
+  validate480.errors = vErrors;
   evaluated0.props = props0;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate447.evaluated = { dynamicProps: true, dynamicItems: true };
-function validate403(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate480.evaluated = { dynamicProps: true, dynamicItems: true };
+function validate436(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate403.evaluated;
+  const evaluated0 = validate436.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -26674,20 +31496,20 @@ function validate403(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
-      if (!validate404(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate437(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate437.errors : append(vErrors, validate437.errors);
         errors = vErrors.length;
       }
     }
     if (data.highlight !== undefined && func3.call(data, "highlight")) {
-      if (!validate443(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate443.errors : append(vErrors, validate443.errors);
+      if (!validate476(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate476.errors : append(vErrors, validate476.errors);
         errors = vErrors.length;
       }
     }
     if (data._source !== undefined && func3.call(data, "_source")) {
-      if (!validate447(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate480(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate480.errors : append(vErrors, validate480.errors);
         errors = vErrors.length;
       }
     }
@@ -26700,14 +31522,14 @@ function validate403(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate403.errors = vErrors;
+  validate436.errors = vErrors;
   return errors === 0;
 }
-validate403.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate402(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate436.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate435(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate402.evaluated;
+  const evaluated0 = validate435.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -26756,7 +31578,7 @@ function validate402(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema517.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema624.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -26783,7 +31605,7 @@ function validate402(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data2 === "none" || data2 === "avg" || data2 === "sum" || data2 === "max" || data2 === "min")) {
-        const err6 = { instancePath: instancePath + "/score_mode", schemaPath: "#/properties/score_mode/enum", keyword: "enum", params: { allowedValues: schema516.properties.score_mode.enum }, message: "must be equal to one of the allowed values" };
+        const err6 = { instancePath: instancePath + "/score_mode", schemaPath: "#/properties/score_mode/enum", keyword: "enum", params: { allowedValues: schema623.properties.score_mode.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err6];
         } else {
@@ -26857,8 +31679,8 @@ function validate402(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.inner_hits !== undefined && func3.call(data, "inner_hits")) {
-      if (!validate403(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
+      if (!validate436(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate436.errors : append(vErrors, validate436.errors);
         errors = vErrors.length;
       }
     }
@@ -26902,15 +31724,15 @@ function validate402(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate402.errors = vErrors;
+  validate435.errors = vErrors;
   return errors === 0;
 }
-validate402.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema539 = { type: "string", enum: ["plan", "linkedPlanService", "linkedPlanServices"] };
-function validate456(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate435.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema646 = { type: "string", enum: ["plan", "linkedPlanService", "linkedPlanServices"] };
+function validate489(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate456.evaluated;
+  const evaluated0 = validate489.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -26959,7 +31781,7 @@ function validate456(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "plan" || data0 === "linkedPlanService" || data0 === "linkedPlanServices")) {
-        const err4 = { instancePath: instancePath + "/parent_type", schemaPath: "#/$defs/ParentRelation/enum", keyword: "enum", params: { allowedValues: schema539.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/parent_type", schemaPath: "#/$defs/ParentRelation/enum", keyword: "enum", params: { allowedValues: schema646.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -26986,8 +31808,8 @@ function validate456(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.inner_hits !== undefined && func3.call(data, "inner_hits")) {
-      if (!validate403(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
+      if (!validate436(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate436.errors : append(vErrors, validate436.errors);
         errors = vErrors.length;
       }
     }
@@ -27031,14 +31853,14 @@ function validate456(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate456.errors = vErrors;
+  validate489.errors = vErrors;
   return errors === 0;
 }
-validate456.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate459(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate489.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate492(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate459.evaluated;
+  const evaluated0 = validate492.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27087,7 +31909,7 @@ function validate459(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema517.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema624.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -27176,14 +31998,14 @@ function validate459(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate459.errors = vErrors;
+  validate492.errors = vErrors;
   return errors === 0;
 }
-validate459.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate461(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate492.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate494(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate461.evaluated;
+  const evaluated0 = validate494.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27242,14 +32064,14 @@ function validate461(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate461.errors = vErrors;
+  validate494.errors = vErrors;
   return errors === 0;
 }
-validate461.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate217(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate494.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate250(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate217.evaluated;
+  const evaluated0 = validate250.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27276,7 +32098,7 @@ function validate217(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema427.properties, key0)) {
+      if (!func3.call(schema534.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["match", "match_phrase", "multi_match", "term", "terms", "range", "exists", "prefix", "ids", "bool", "has_child", "has_parent", "parent_id", "match_all"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -27287,86 +32109,86 @@ function validate217(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.match !== undefined && func3.call(data, "match")) {
-      if (!validate218(data.match, { instancePath: instancePath + "/match", parentData: data, parentDataProperty: "match", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate218.errors : append(vErrors, validate218.errors);
+      if (!validate251(data.match, { instancePath: instancePath + "/match", parentData: data, parentDataProperty: "match", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate251.errors : append(vErrors, validate251.errors);
         errors = vErrors.length;
       }
     }
     if (data.match_phrase !== undefined && func3.call(data, "match_phrase")) {
-      if (!validate270(data.match_phrase, { instancePath: instancePath + "/match_phrase", parentData: data, parentDataProperty: "match_phrase", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate270.errors : append(vErrors, validate270.errors);
+      if (!validate303(data.match_phrase, { instancePath: instancePath + "/match_phrase", parentData: data, parentDataProperty: "match_phrase", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate303.errors : append(vErrors, validate303.errors);
         errors = vErrors.length;
       }
     }
     if (data.multi_match !== undefined && func3.call(data, "multi_match")) {
-      if (!validate277(data.multi_match, { instancePath: instancePath + "/multi_match", parentData: data, parentDataProperty: "multi_match", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate277.errors : append(vErrors, validate277.errors);
+      if (!validate310(data.multi_match, { instancePath: instancePath + "/multi_match", parentData: data, parentDataProperty: "multi_match", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate310.errors : append(vErrors, validate310.errors);
         errors = vErrors.length;
       }
     }
     if (data.term !== undefined && func3.call(data, "term")) {
-      if (!validate279(data.term, { instancePath: instancePath + "/term", parentData: data, parentDataProperty: "term", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate279.errors : append(vErrors, validate279.errors);
+      if (!validate312(data.term, { instancePath: instancePath + "/term", parentData: data, parentDataProperty: "term", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate312.errors : append(vErrors, validate312.errors);
         errors = vErrors.length;
       }
     }
     if (data.terms !== undefined && func3.call(data, "terms")) {
-      if (!validate331(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate331.errors : append(vErrors, validate331.errors);
+      if (!validate364(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate364.errors : append(vErrors, validate364.errors);
         errors = vErrors.length;
       }
     }
     if (data.range !== undefined && func3.call(data, "range")) {
-      if (!validate352(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate385(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate385.errors : append(vErrors, validate385.errors);
         errors = vErrors.length;
       }
     }
     if (data.exists !== undefined && func3.call(data, "exists")) {
-      if (!validate375(data.exists, { instancePath: instancePath + "/exists", parentData: data, parentDataProperty: "exists", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate375.errors : append(vErrors, validate375.errors);
+      if (!validate408(data.exists, { instancePath: instancePath + "/exists", parentData: data, parentDataProperty: "exists", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate408.errors : append(vErrors, validate408.errors);
         errors = vErrors.length;
       }
     }
     if (data.prefix !== undefined && func3.call(data, "prefix")) {
-      if (!validate377(data.prefix, { instancePath: instancePath + "/prefix", parentData: data, parentDataProperty: "prefix", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate377.errors : append(vErrors, validate377.errors);
+      if (!validate410(data.prefix, { instancePath: instancePath + "/prefix", parentData: data, parentDataProperty: "prefix", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate410.errors : append(vErrors, validate410.errors);
         errors = vErrors.length;
       }
     }
     if (data.ids !== undefined && func3.call(data, "ids")) {
-      if (!validate392(data.ids, { instancePath: instancePath + "/ids", parentData: data, parentDataProperty: "ids", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate392.errors : append(vErrors, validate392.errors);
+      if (!validate425(data.ids, { instancePath: instancePath + "/ids", parentData: data, parentDataProperty: "ids", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
         errors = vErrors.length;
       }
     }
     if (data.bool !== undefined && func3.call(data, "bool")) {
-      if (!validate395(data.bool, { instancePath: instancePath + "/bool", parentData: data, parentDataProperty: "bool", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate395.errors : append(vErrors, validate395.errors);
+      if (!validate428(data.bool, { instancePath: instancePath + "/bool", parentData: data, parentDataProperty: "bool", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate428.errors : append(vErrors, validate428.errors);
         errors = vErrors.length;
       }
     }
     if (data.has_child !== undefined && func3.call(data, "has_child")) {
-      if (!validate402(data.has_child, { instancePath: instancePath + "/has_child", parentData: data, parentDataProperty: "has_child", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate402.errors : append(vErrors, validate402.errors);
+      if (!validate435(data.has_child, { instancePath: instancePath + "/has_child", parentData: data, parentDataProperty: "has_child", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate435.errors : append(vErrors, validate435.errors);
         errors = vErrors.length;
       }
     }
     if (data.has_parent !== undefined && func3.call(data, "has_parent")) {
-      if (!validate456(data.has_parent, { instancePath: instancePath + "/has_parent", parentData: data, parentDataProperty: "has_parent", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate456.errors : append(vErrors, validate456.errors);
+      if (!validate489(data.has_parent, { instancePath: instancePath + "/has_parent", parentData: data, parentDataProperty: "has_parent", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate489.errors : append(vErrors, validate489.errors);
         errors = vErrors.length;
       }
     }
     if (data.parent_id !== undefined && func3.call(data, "parent_id")) {
-      if (!validate459(data.parent_id, { instancePath: instancePath + "/parent_id", parentData: data, parentDataProperty: "parent_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate492(data.parent_id, { instancePath: instancePath + "/parent_id", parentData: data, parentDataProperty: "parent_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate492.errors : append(vErrors, validate492.errors);
         errors = vErrors.length;
       }
     }
     if (data.match_all !== undefined && func3.call(data, "match_all")) {
-      if (!validate461(data.match_all, { instancePath: instancePath + "/match_all", parentData: data, parentDataProperty: "match_all", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate461.errors : append(vErrors, validate461.errors);
+      if (!validate494(data.match_all, { instancePath: instancePath + "/match_all", parentData: data, parentDataProperty: "match_all", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
         errors = vErrors.length;
       }
     }
@@ -27379,17 +32201,17 @@ function validate217(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate217.errors = vErrors;
+  validate250.errors = vErrors;
   return errors === 0;
 }
-validate217.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema549 = { type: "object", additionalProperties: false, properties: { terms: { $ref: "#/$defs/TermsAggregation" }, stats: { $ref: "#/$defs/StatsAggregation" }, percentiles: { $ref: "#/$defs/PercentilesAggregation" }, range: { $ref: "#/$defs/RangeAggregation" }, histogram: { $ref: "#/$defs/HistogramAggregation" }, date_histogram: { $ref: "#/$defs/DateHistogramAggregation" }, filter: { $ref: "#/$defs/SearchQuery" }, children: { $ref: "#/$defs/JoinAggregation" }, parent: { $ref: "#/$defs/JoinAggregation" }, aggs: { $ref: "#/$defs/SearchAggregations" } } };
-var schema550 = { type: "object", additionalProperties: false, required: ["field"], properties: { field: { $ref: "#/$defs/GroupField" }, size: { type: "integer", minimum: 1, maximum: 100 }, missing: { anyOf: [{ title: "a text", $ref: "#/$defs/SearchText" }, { title: "a number", type: "number" }, { title: "a boolean", type: "boolean" }] }, order: { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _count: { type: "string", enum: ["desc"] }, _key: { type: "string", enum: ["asc", "desc"] } } } } };
-var schema551 = { type: "string", enum: ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate467(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate250.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema656 = { type: "object", additionalProperties: false, properties: { terms: { $ref: "#/$defs/TermsAggregation" }, stats: { $ref: "#/$defs/StatsAggregation" }, percentiles: { $ref: "#/$defs/PercentilesAggregation" }, range: { $ref: "#/$defs/RangeAggregation" }, histogram: { $ref: "#/$defs/HistogramAggregation" }, date_histogram: { $ref: "#/$defs/DateHistogramAggregation" }, filter: { $ref: "#/$defs/SearchQuery" }, children: { $ref: "#/$defs/JoinAggregation" }, parent: { $ref: "#/$defs/JoinAggregation" }, aggs: { $ref: "#/$defs/SearchAggregations" } } };
+var schema657 = { type: "object", additionalProperties: false, required: ["field"], properties: { field: { $ref: "#/$defs/GroupField" }, size: { type: "integer", minimum: 1, maximum: 100 }, missing: { anyOf: [{ title: "a text", $ref: "#/$defs/SearchText" }, { title: "a number", type: "number" }, { title: "a boolean", type: "boolean" }] }, order: { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _count: { type: "string", enum: ["desc"] }, _key: { type: "string", enum: ["asc", "desc"] } } } } };
+var schema658 = { type: "string", enum: ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate500(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate467.evaluated;
+  const evaluated0 = validate500.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27429,7 +32251,7 @@ function validate467(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planId" || data0 === "relation" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/GroupField/enum", keyword: "enum", params: { allowedValues: schema551.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/GroupField/enum", keyword: "enum", params: { allowedValues: schema658.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -27619,7 +32441,7 @@ function validate467(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data4 === "desc")) {
-            const err18 = { instancePath: instancePath + "/order/_count", schemaPath: "#/properties/order/properties/_count/enum", keyword: "enum", params: { allowedValues: schema550.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" };
+            const err18 = { instancePath: instancePath + "/order/_count", schemaPath: "#/properties/order/properties/_count/enum", keyword: "enum", params: { allowedValues: schema657.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err18];
             } else {
@@ -27640,7 +32462,7 @@ function validate467(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data5 === "asc" || data5 === "desc")) {
-            const err20 = { instancePath: instancePath + "/order/_key", schemaPath: "#/properties/order/properties/_key/enum", keyword: "enum", params: { allowedValues: schema550.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" };
+            const err20 = { instancePath: instancePath + "/order/_key", schemaPath: "#/properties/order/properties/_key/enum", keyword: "enum", params: { allowedValues: schema657.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err20];
             } else {
@@ -27668,15 +32490,15 @@ function validate467(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate467.errors = vErrors;
+  validate500.errors = vErrors;
   return errors === 0;
 }
-validate467.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema554 = { type: "string", enum: ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
-function validate469(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate500.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema661 = { type: "string", enum: ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
+function validate502(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate469.evaluated;
+  const evaluated0 = validate502.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27716,7 +32538,7 @@ function validate469(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema554.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema661.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -27734,14 +32556,14 @@ function validate469(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate469.errors = vErrors;
+  validate502.errors = vErrors;
   return errors === 0;
 }
-validate469.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate471(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate502.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate504(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate471.evaluated;
+  const evaluated0 = validate504.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27781,7 +32603,7 @@ function validate471(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema554.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema661.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -27901,14 +32723,14 @@ function validate471(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate471.errors = vErrors;
+  validate504.errors = vErrors;
   return errors === 0;
 }
-validate471.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate473(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate504.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate506(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate473.evaluated;
+  const evaluated0 = validate506.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27957,7 +32779,7 @@ function validate473(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err4 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema554.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema661.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -28143,14 +32965,14 @@ function validate473(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate473.errors = vErrors;
+  validate506.errors = vErrors;
   return errors === 0;
 }
-validate473.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate475(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate506.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate508(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate475.evaluated;
+  const evaluated0 = validate508.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28208,7 +33030,7 @@ function validate475(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema554.enum }, message: "must be equal to one of the allowed values" };
+        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema661.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -28346,16 +33168,16 @@ function validate475(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate475.errors = vErrors;
+  validate508.errors = vErrors;
   return errors === 0;
 }
-validate475.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema562 = { type: "object", additionalProperties: false, required: ["field", "calendar_interval", "hard_bounds"], properties: { field: { $ref: "#/$defs/DateField" }, calendar_interval: { type: "string", enum: ["day", "week", "month", "quarter", "year"] }, min_doc_count: { type: "integer", minimum: 0, maximum: 1e6 }, hard_bounds: { type: "object", additionalProperties: false, required: ["min", "max"], properties: { min: { $ref: "#/$defs/CalendarDate" }, max: { $ref: "#/$defs/CalendarDate" } } } } };
-var schema563 = { type: "string", enum: ["creationDate", "validFrom", "validTo"] };
-function validate477(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate508.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema669 = { type: "object", additionalProperties: false, required: ["field", "calendar_interval", "hard_bounds"], properties: { field: { $ref: "#/$defs/DateField" }, calendar_interval: { type: "string", enum: ["day", "week", "month", "quarter", "year"] }, min_doc_count: { type: "integer", minimum: 0, maximum: 1e6 }, hard_bounds: { type: "object", additionalProperties: false, required: ["min", "max"], properties: { min: { $ref: "#/$defs/CalendarDate" }, max: { $ref: "#/$defs/CalendarDate" } } } } };
+var schema670 = { type: "string", enum: ["creationDate", "validFrom", "validTo"] };
+function validate510(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate477.evaluated;
+  const evaluated0 = validate510.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28413,7 +33235,7 @@ function validate477(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "creationDate" || data0 === "validFrom" || data0 === "validTo")) {
-        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/DateField/enum", keyword: "enum", params: { allowedValues: schema563.enum }, message: "must be equal to one of the allowed values" };
+        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/DateField/enum", keyword: "enum", params: { allowedValues: schema670.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -28434,7 +33256,7 @@ function validate477(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "day" || data1 === "week" || data1 === "month" || data1 === "quarter" || data1 === "year")) {
-        const err7 = { instancePath: instancePath + "/calendar_interval", schemaPath: "#/properties/calendar_interval/enum", keyword: "enum", params: { allowedValues: schema562.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/calendar_interval", schemaPath: "#/properties/calendar_interval/enum", keyword: "enum", params: { allowedValues: schema669.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -28750,14 +33572,14 @@ function validate477(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate477.errors = vErrors;
+  validate510.errors = vErrors;
   return errors === 0;
 }
-validate477.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate480(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate510.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate513(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate480.evaluated;
+  const evaluated0 = validate513.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28797,7 +33619,7 @@ function validate480(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err3 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema517.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema624.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -28815,15 +33637,15 @@ function validate480(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate480.errors = vErrors;
+  validate513.errors = vErrors;
   return errors === 0;
 }
-validate480.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var wrapper4 = { validate: validate465 };
-function validate466(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate513.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var wrapper4 = { validate: validate498 };
+function validate499(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate466.evaluated;
+  const evaluated0 = validate499.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28832,7 +33654,7 @@ function validate466(data, { instancePath = "", parentData, parentDataProperty, 
   }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema549.properties, key0)) {
+      if (!func3.call(schema656.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["terms", "stats", "percentiles", "range", "histogram", "date_histogram", "filter", "children", "parent", "aggs"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -28843,56 +33665,56 @@ function validate466(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.terms !== undefined && func3.call(data, "terms")) {
-      if (!validate467(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate467.errors : append(vErrors, validate467.errors);
+      if (!validate500(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
         errors = vErrors.length;
       }
     }
     if (data.stats !== undefined && func3.call(data, "stats")) {
-      if (!validate469(data.stats, { instancePath: instancePath + "/stats", parentData: data, parentDataProperty: "stats", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate469.errors : append(vErrors, validate469.errors);
+      if (!validate502(data.stats, { instancePath: instancePath + "/stats", parentData: data, parentDataProperty: "stats", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate502.errors : append(vErrors, validate502.errors);
         errors = vErrors.length;
       }
     }
     if (data.percentiles !== undefined && func3.call(data, "percentiles")) {
-      if (!validate471(data.percentiles, { instancePath: instancePath + "/percentiles", parentData: data, parentDataProperty: "percentiles", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate471.errors : append(vErrors, validate471.errors);
+      if (!validate504(data.percentiles, { instancePath: instancePath + "/percentiles", parentData: data, parentDataProperty: "percentiles", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate504.errors : append(vErrors, validate504.errors);
         errors = vErrors.length;
       }
     }
     if (data.range !== undefined && func3.call(data, "range")) {
-      if (!validate473(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate473.errors : append(vErrors, validate473.errors);
+      if (!validate506(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate506.errors : append(vErrors, validate506.errors);
         errors = vErrors.length;
       }
     }
     if (data.histogram !== undefined && func3.call(data, "histogram")) {
-      if (!validate475(data.histogram, { instancePath: instancePath + "/histogram", parentData: data, parentDataProperty: "histogram", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate475.errors : append(vErrors, validate475.errors);
+      if (!validate508(data.histogram, { instancePath: instancePath + "/histogram", parentData: data, parentDataProperty: "histogram", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.date_histogram !== undefined && func3.call(data, "date_histogram")) {
-      if (!validate477(data.date_histogram, { instancePath: instancePath + "/date_histogram", parentData: data, parentDataProperty: "date_histogram", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate477.errors : append(vErrors, validate477.errors);
+      if (!validate510(data.date_histogram, { instancePath: instancePath + "/date_histogram", parentData: data, parentDataProperty: "date_histogram", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate510.errors : append(vErrors, validate510.errors);
         errors = vErrors.length;
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate217(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate217.errors : append(vErrors, validate217.errors);
+      if (!validate250(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate250.errors : append(vErrors, validate250.errors);
         errors = vErrors.length;
       }
     }
     if (data.children !== undefined && func3.call(data, "children")) {
-      if (!validate480(data.children, { instancePath: instancePath + "/children", parentData: data, parentDataProperty: "children", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate480.errors : append(vErrors, validate480.errors);
+      if (!validate513(data.children, { instancePath: instancePath + "/children", parentData: data, parentDataProperty: "children", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate513.errors : append(vErrors, validate513.errors);
         errors = vErrors.length;
       }
     }
     if (data.parent !== undefined && func3.call(data, "parent")) {
-      if (!validate480(data.parent, { instancePath: instancePath + "/parent", parentData: data, parentDataProperty: "parent", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate480.errors : append(vErrors, validate480.errors);
+      if (!validate513(data.parent, { instancePath: instancePath + "/parent", parentData: data, parentDataProperty: "parent", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate513.errors : append(vErrors, validate513.errors);
         errors = vErrors.length;
       }
     }
@@ -28911,14 +33733,14 @@ function validate466(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate466.errors = vErrors;
+  validate499.errors = vErrors;
   return errors === 0;
 }
-validate466.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate465(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate499.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate498(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate465.evaluated;
+  const evaluated0 = validate498.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28986,8 +33808,8 @@ function validate465(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     for (const key1 of Object.keys(data)) {
-      if (!validate466(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate466.errors : append(vErrors, validate466.errors);
+      if (!validate499(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
         errors = vErrors.length;
       }
     }
@@ -29000,14 +33822,14 @@ function validate465(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate465.errors = vErrors;
+  validate498.errors = vErrors;
   return errors === 0;
 }
-validate465.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1056(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate498.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1099(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1056.evaluated;
+  const evaluated0 = validate1099.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -29016,7 +33838,7 @@ function validate1056(data, { instancePath = "", parentData, parentDataProperty,
   }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema426.properties, key0)) {
+      if (!func3.call(schema533.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "size", "sort", "aggs", "highlight", "_source", "track_total_hits", "paged", "cursor"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -29027,8 +33849,8 @@ function validate1056(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
-      if (!validate217(data.query, { instancePath: instancePath + "/query", parentData: data, parentDataProperty: "query", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate217.errors : append(vErrors, validate217.errors);
+      if (!validate250(data.query, { instancePath: instancePath + "/query", parentData: data, parentDataProperty: "query", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate250.errors : append(vErrors, validate250.errors);
         errors = vErrors.length;
       }
     }
@@ -29065,26 +33887,26 @@ function validate1056(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
-      if (!validate404(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate437(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate437.errors : append(vErrors, validate437.errors);
         errors = vErrors.length;
       }
     }
     if (data.aggs !== undefined && func3.call(data, "aggs")) {
-      if (!validate465(data.aggs, { instancePath: instancePath + "/aggs", parentData: data, parentDataProperty: "aggs", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate465.errors : append(vErrors, validate465.errors);
+      if (!validate498(data.aggs, { instancePath: instancePath + "/aggs", parentData: data, parentDataProperty: "aggs", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate498.errors : append(vErrors, validate498.errors);
         errors = vErrors.length;
       }
     }
     if (data.highlight !== undefined && func3.call(data, "highlight")) {
-      if (!validate443(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate443.errors : append(vErrors, validate443.errors);
+      if (!validate476(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate476.errors : append(vErrors, validate476.errors);
         errors = vErrors.length;
       }
     }
     if (data._source !== undefined && func3.call(data, "_source")) {
-      if (!validate447(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate480(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate480.errors : append(vErrors, validate480.errors);
         errors = vErrors.length;
       }
     }
@@ -29223,36 +34045,36 @@ function validate1056(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1056.errors = vErrors;
+  validate1099.errors = vErrors;
   return errors === 0;
 }
-validate1056.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1055(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1099.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1098(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1055.evaluated;
+  const evaluated0 = validate1098.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1056(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1056.errors : append(vErrors, validate1056.errors);
+  if (!validate1099(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1099.errors : append(vErrors, validate1099.errors);
     errors = vErrors.length;
   }
-  validate1055.errors = vErrors;
+  validate1098.errors = vErrors;
   return errors === 0;
 }
-validate1055.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkSearchResult = validate1063;
-var schema805 = { type: "object", additionalProperties: false, required: ["value", "relation"], properties: { value: { type: "integer", minimum: 0 }, relation: { type: "string", enum: ["eq", "gte"] } } };
-var schema806 = { type: "object", additionalProperties: false, required: ["objectId", "relation", "planId", "revision", "etag", "score"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, relation: { $ref: "#/$defs/Relation" }, planId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, parentId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, score: { type: ["number", "null"] }, sort: { type: "array", items: { type: ["string", "number", "boolean", "null"] } }, source: { type: "object", additionalProperties: true }, highlight: { type: "object", additionalProperties: { type: "array", items: { type: "string" } } }, innerHits: { type: "object", additionalProperties: { $ref: "#/$defs/SearchInnerResult" } } } };
-var wrapper5 = { validate: validate897 };
-function validate898(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1098.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkSearchResult = validate1106;
+var schema912 = { type: "object", additionalProperties: false, required: ["value", "relation"], properties: { value: { type: "integer", minimum: 0 }, relation: { type: "string", enum: ["eq", "gte"] } } };
+var schema913 = { type: "object", additionalProperties: false, required: ["objectId", "relation", "planId", "revision", "etag", "score"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, relation: { $ref: "#/$defs/Relation" }, planId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, parentId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, score: { type: ["number", "null"] }, sort: { type: "array", items: { type: ["string", "number", "boolean", "null"] } }, source: { type: "object", additionalProperties: true }, highlight: { type: "object", additionalProperties: { type: "array", items: { type: "string" } } }, innerHits: { type: "object", additionalProperties: { $ref: "#/$defs/SearchInnerResult" } } } };
+var wrapper5 = { validate: validate930 };
+function validate931(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate898.evaluated;
+  const evaluated0 = validate931.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -29356,7 +34178,7 @@ function validate898(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data2 === "eq" || data2 === "gte")) {
-            const err9 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema805.properties.relation.enum }, message: "must be equal to one of the allowed values" };
+            const err9 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema912.properties.relation.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err9];
             } else {
@@ -29452,14 +34274,14 @@ function validate898(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate898.errors = vErrors;
+  validate931.errors = vErrors;
   return errors === 0;
 }
-validate898.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate897(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate931.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate930(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate897.evaluated;
+  const evaluated0 = validate930.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -29522,7 +34344,7 @@ function validate897(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema806.properties, key0)) {
+      if (!func3.call(schema913.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "relation", "planId", "_org", "parentId", "revision", "etag", "score", "sort", "source", "highlight", "innerHits"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -29584,7 +34406,7 @@ function validate897(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "plan" || data1 === "planCostShare" || data1 === "linkedPlanService" || data1 === "linkedService" || data1 === "planserviceCostShare" || data1 === "benefit" || data1 === "planCostShares" || data1 === "linkedPlanServices" || data1 === "planserviceCostShares" || data1 === "benefits")) {
-        const err12 = { instancePath: instancePath + "/relation", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema463.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/relation", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema570.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -29770,7 +34592,7 @@ function validate897(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.score !== undefined && func3.call(data, "score")) {
       let data7 = data.score;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        const err30 = { instancePath: instancePath + "/score", schemaPath: "#/properties/score/type", keyword: "type", params: { type: schema806.properties.score.type }, message: "must be number,null" };
+        const err30 = { instancePath: instancePath + "/score", schemaPath: "#/properties/score/type", keyword: "type", params: { type: schema913.properties.score.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err30];
         } else {
@@ -29786,7 +34608,7 @@ function validate897(data, { instancePath = "", parentData, parentDataProperty, 
         for (let i0 = 0;i0 < len0; i0++) {
           let data9 = data8[i0];
           if (typeof data9 !== "string" && !(typeof data9 == "number" && isFinite(data9)) && typeof data9 !== "boolean" && data9 !== null) {
-            const err31 = { instancePath: instancePath + "/sort/" + i0, schemaPath: "#/properties/sort/items/type", keyword: "type", params: { type: schema806.properties.sort.items.type }, message: "must be string,number,boolean,null" };
+            const err31 = { instancePath: instancePath + "/sort/" + i0, schemaPath: "#/properties/sort/items/type", keyword: "type", params: { type: schema913.properties.sort.items.type }, message: "must be string,number,boolean,null" };
             if (vErrors === null) {
               vErrors = [err31];
             } else {
@@ -29859,8 +34681,8 @@ function validate897(data, { instancePath = "", parentData, parentDataProperty, 
       let data14 = data.innerHits;
       if (data14 && typeof data14 == "object" && !Array.isArray(data14)) {
         for (const key2 of Object.keys(data14)) {
-          if (!validate898(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate898.errors : append(vErrors, validate898.errors);
+          if (!validate931(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate931.errors : append(vErrors, validate931.errors);
             errors = vErrors.length;
           }
         }
@@ -29883,17 +34705,17 @@ function validate897(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate897.errors = vErrors;
+  validate930.errors = vErrors;
   return errors === 0;
 }
-validate897.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema817 = { type: "object", additionalProperties: false, properties: { buckets: { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { $ref: "#/$defs/SearchBucket" } } }, otherDocCount: { type: "integer", minimum: 0 }, docCount: { type: "integer", minimum: 0 }, count: { type: "integer", minimum: 0 }, min: { type: ["number", "null"] }, max: { type: ["number", "null"] }, avg: { type: ["number", "null"] }, sum: { type: "number" }, percentiles: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { type: "object", additionalProperties: false, required: ["percent", "value"], properties: { percent: { type: "number", minimum: 0, maximum: 100 }, value: { type: ["number", "null"] } } } } }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
-var schema818 = { type: "object", additionalProperties: false, required: ["key", "docCount"], properties: { key: { type: ["string", "number", "boolean"] }, from: { type: "number" }, to: { type: "number" }, docCount: { type: "integer", minimum: 0 }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
-var wrapper6 = { validate: validate901 };
-function validate903(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate930.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema924 = { type: "object", additionalProperties: false, properties: { buckets: { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { $ref: "#/$defs/SearchBucket" } } }, otherDocCount: { type: "integer", minimum: 0 }, docCount: { type: "integer", minimum: 0 }, count: { type: "integer", minimum: 0 }, min: { type: ["number", "null"] }, max: { type: ["number", "null"] }, avg: { type: ["number", "null"] }, sum: { type: "number" }, percentiles: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { type: "object", additionalProperties: false, required: ["percent", "value"], properties: { percent: { type: "number", minimum: 0, maximum: 100 }, value: { type: ["number", "null"] } } } } }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
+var schema925 = { type: "object", additionalProperties: false, required: ["key", "docCount"], properties: { key: { type: ["string", "number", "boolean"] }, from: { type: "number" }, to: { type: "number" }, docCount: { type: "integer", minimum: 0 }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
+var wrapper6 = { validate: validate934 };
+function validate936(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate903.evaluated;
+  const evaluated0 = validate936.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -29933,7 +34755,7 @@ function validate903(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.key !== undefined && func3.call(data, "key")) {
       let data0 = data.key;
       if (typeof data0 !== "string" && !(typeof data0 == "number" && isFinite(data0)) && typeof data0 !== "boolean") {
-        const err3 = { instancePath: instancePath + "/key", schemaPath: "#/properties/key/type", keyword: "type", params: { type: schema818.properties.key.type }, message: "must be string,number,boolean" };
+        const err3 = { instancePath: instancePath + "/key", schemaPath: "#/properties/key/type", keyword: "type", params: { type: schema925.properties.key.type }, message: "must be string,number,boolean" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -30004,14 +34826,14 @@ function validate903(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate903.errors = vErrors;
+  validate936.errors = vErrors;
   return errors === 0;
 }
-validate903.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate902(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate936.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate935(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate902.evaluated;
+  const evaluated0 = validate935.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -30020,7 +34842,7 @@ function validate902(data, { instancePath = "", parentData, parentDataProperty, 
   }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema817.properties, key0)) {
+      if (!func3.call(schema924.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["buckets", "otherDocCount", "docCount", "count", "min", "max", "avg", "sum", "percentiles", "aggregations"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -30060,8 +34882,8 @@ function validate902(data, { instancePath = "", parentData, parentDataProperty, 
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate903(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate903.errors : append(vErrors, validate903.errors);
+            if (!validate936(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate936.errors : append(vErrors, validate936.errors);
               errors = vErrors.length;
             }
           }
@@ -30170,7 +34992,7 @@ function validate902(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.min !== undefined && func3.call(data, "min")) {
       let data5 = data.min;
       if (!(typeof data5 == "number" && isFinite(data5)) && data5 !== null) {
-        const err11 = { instancePath: instancePath + "/min", schemaPath: "#/properties/min/type", keyword: "type", params: { type: schema817.properties.min.type }, message: "must be number,null" };
+        const err11 = { instancePath: instancePath + "/min", schemaPath: "#/properties/min/type", keyword: "type", params: { type: schema924.properties.min.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -30182,7 +35004,7 @@ function validate902(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.max !== undefined && func3.call(data, "max")) {
       let data6 = data.max;
       if (!(typeof data6 == "number" && isFinite(data6)) && data6 !== null) {
-        const err12 = { instancePath: instancePath + "/max", schemaPath: "#/properties/max/type", keyword: "type", params: { type: schema817.properties.max.type }, message: "must be number,null" };
+        const err12 = { instancePath: instancePath + "/max", schemaPath: "#/properties/max/type", keyword: "type", params: { type: schema924.properties.max.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -30194,7 +35016,7 @@ function validate902(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.avg !== undefined && func3.call(data, "avg")) {
       let data7 = data.avg;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        const err13 = { instancePath: instancePath + "/avg", schemaPath: "#/properties/avg/type", keyword: "type", params: { type: schema817.properties.avg.type }, message: "must be number,null" };
+        const err13 = { instancePath: instancePath + "/avg", schemaPath: "#/properties/avg/type", keyword: "type", params: { type: schema924.properties.avg.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -30310,7 +35132,7 @@ function validate902(data, { instancePath = "", parentData, parentDataProperty, 
               if (data10.value !== undefined && func3.call(data10, "value")) {
                 let data12 = data10.value;
                 if (!(typeof data12 == "number" && isFinite(data12)) && data12 !== null) {
-                  const err22 = { instancePath: instancePath + "/percentiles/" + i1 + "/value", schemaPath: "#/properties/percentiles/else/items/properties/value/type", keyword: "type", params: { type: schema817.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" };
+                  const err22 = { instancePath: instancePath + "/percentiles/" + i1 + "/value", schemaPath: "#/properties/percentiles/else/items/properties/value/type", keyword: "type", params: { type: schema924.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" };
                   if (vErrors === null) {
                     vErrors = [err22];
                   } else {
@@ -30377,14 +35199,14 @@ function validate902(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate902.errors = vErrors;
+  validate935.errors = vErrors;
   return errors === 0;
 }
-validate902.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate901(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate935.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate934(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate901.evaluated;
+  const evaluated0 = validate934.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -30393,8 +35215,8 @@ function validate901(data, { instancePath = "", parentData, parentDataProperty, 
   }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!validate902(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate902.errors : append(vErrors, validate902.errors);
+      if (!validate935(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate935.errors : append(vErrors, validate935.errors);
         errors = vErrors.length;
       }
     }
@@ -30407,14 +35229,14 @@ function validate901(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate901.errors = vErrors;
+  validate934.errors = vErrors;
   return errors === 0;
 }
-validate901.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1064(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate934.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1107(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1064.evaluated;
+  const evaluated0 = validate1107.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -30586,7 +35408,7 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
             errors++;
           }
           if (!(data6 === "eq" || data6 === "gte")) {
-            const err15 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema805.properties.relation.enum }, message: "must be equal to one of the allowed values" };
+            const err15 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema912.properties.relation.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err15];
             } else {
@@ -30635,8 +35457,8 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data7)) {
           const len1 = data7.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate897(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate897.errors : append(vErrors, validate897.errors);
+            if (!validate930(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate930.errors : append(vErrors, validate930.errors);
               errors = vErrors.length;
             }
           }
@@ -30674,8 +35496,8 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.aggregations !== undefined && func3.call(data, "aggregations")) {
-      if (!validate901(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate901.errors : append(vErrors, validate901.errors);
+      if (!validate934(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate934.errors : append(vErrors, validate934.errors);
         errors = vErrors.length;
       }
     }
@@ -30699,33 +35521,33 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1064.errors = vErrors;
+  validate1107.errors = vErrors;
   return errors === 0;
 }
-validate1064.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1063(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1107.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1106(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1063.evaluated;
+  const evaluated0 = validate1106.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1064(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1064.errors : append(vErrors, validate1064.errors);
+  if (!validate1107(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1107.errors : append(vErrors, validate1107.errors);
     errors = vErrors.length;
   }
-  validate1063.errors = vErrors;
+  validate1106.errors = vErrors;
   return errors === 0;
 }
-validate1063.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkState = validate1068;
-function validate1068(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1106.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkState = validate1111;
+function validate1111(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1068.evaluated;
+  const evaluated0 = validate1111.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -30760,16 +35582,16 @@ function validate1068(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1068.errors = vErrors;
+  validate1111.errors = vErrors;
   return errors === 0;
 }
-validate1068.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkSuggestQueryInclude = validate970;
-var schema884 = { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["meant"] } } };
-function validate970(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1111.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkSuggestQueryInclude = validate1003;
+var schema992 = { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["meant"] } } };
+function validate1003(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate970.evaluated;
+  const evaluated0 = validate1003.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -30815,7 +35637,7 @@ function validate970(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "meant")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema884.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema992.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -30859,16 +35681,16 @@ function validate970(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate970.errors = vErrors;
+  validate1003.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate970.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkSuggestQueryLimit = validate971;
-function validate971(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1003.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkSuggestQueryLimit = validate1004;
+function validate1004(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate971.evaluated;
+  const evaluated0 = validate1004.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -30904,15 +35726,15 @@ function validate971(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
   }
-  validate971.errors = vErrors;
+  validate1004.errors = vErrors;
   return errors === 0;
 }
-validate971.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkSuggestions = validate1069;
-function validate1069(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1004.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkSuggestions = validate1112;
+function validate1112(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1069.evaluated;
+  const evaluated0 = validate1112.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -31294,15 +36116,15 @@ function validate1069(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1069.errors = vErrors;
+  validate1112.errors = vErrors;
   return errors === 0;
 }
-validate1069.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkWords = validate1070;
-function validate1070(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1112.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkWords = validate1113;
+function validate1113(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1070.evaluated;
+  const evaluated0 = validate1113.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -31346,15 +36168,15 @@ function validate1070(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1070.errors = vErrors;
+  validate1113.errors = vErrors;
   return errors === 0;
 }
-validate1070.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkWorkQueue = validate1071;
-function validate1071(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1113.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkWorkQueue = validate1114;
+function validate1114(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1071.evaluated;
+  const evaluated0 = validate1114.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -31371,7 +36193,7 @@ function validate1071(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "search" || data === "history")) {
-    const err1 = { instancePath, schemaPath: "components#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema375.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "components#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema482.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -31379,20 +36201,20 @@ function validate1071(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1071.errors = vErrors;
+  validate1114.errors = vErrors;
   return errors === 0;
 }
-validate1071.evaluated = { dynamicProps: false, dynamicItems: false };
+validate1114.evaluated = { dynamicProps: false, dynamicItems: false };
 var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must have at most 500 characters, with % and those outside of ASCII percent-encoded as UTF-8", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be an address that begins with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must be small letters, digits and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON pointer, empty or beginning with / (RFC 6901)", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 hexadecimal digits in lower case", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
 var checkAge2 = listFaults(checkAge, patternWords);
 var checkAmount2 = listFaults(checkAmount, patternWords);
 var checkCacheControl2 = listFaults(checkCacheControl, patternWords);
 var checkCacheStatus2 = listFaults(checkCacheStatus, patternWords);
 var checkChanges2 = listFaults(checkChanges, patternWords);
-var checkChanges200CacheControl2 = listFaults(checkChanges200CacheControl, patternWords);
 var checkChangesLimit2 = listFaults(checkChangesLimit, patternWords);
 var checkCounty2 = listFaults(checkCounty, patternWords);
 var checkCreatePlanQueryIsDryRun2 = listFaults(checkCreatePlanQueryIsDryRun, patternWords);
+var checkCreateQuote200CacheControl2 = listFaults(checkCreateQuote200CacheControl, patternWords);
 var checkDay2 = listFaults(checkDay, patternWords);
 var checkDeadLetter2 = listFaults(checkDeadLetter, patternWords);
 var checkDeadLetterId2 = listFaults(checkDeadLetterId, patternWords);
@@ -31441,6 +36263,8 @@ var checkPlanPage2 = listFaults(checkPlanPage, patternWords);
 var checkPosition2 = listFaults(checkPosition, patternWords);
 var checkPrefer2 = listFaults(checkPrefer, patternWords);
 var checkProblem2 = listFaults(checkProblem, patternWords);
+var checkQuote2 = listFaults(checkQuote, patternWords);
+var checkQuoteRequest2 = listFaults(checkQuoteRequest, patternWords);
 var checkRebuild2 = listFaults(checkRebuild, patternWords);
 var checkRebuildId2 = listFaults(checkRebuildId, patternWords);
 var checkRedriveCount2 = listFaults(checkRedriveCount, patternWords);
@@ -31462,10 +36286,10 @@ export {
   checkCacheControl2 as checkCacheControl,
   checkCacheStatus2 as checkCacheStatus,
   checkChanges2 as checkChanges,
-  checkChanges200CacheControl2 as checkChanges200CacheControl,
   checkChangesLimit2 as checkChangesLimit,
   checkCounty2 as checkCounty,
   checkCreatePlanQueryIsDryRun2 as checkCreatePlanQueryIsDryRun,
+  checkCreateQuote200CacheControl2 as checkCreateQuote200CacheControl,
   checkDay2 as checkDay,
   checkDeadLetter2 as checkDeadLetter,
   checkDeadLetterId2 as checkDeadLetterId,
@@ -31514,6 +36338,8 @@ export {
   checkPosition2 as checkPosition,
   checkPrefer2 as checkPrefer,
   checkProblem2 as checkProblem,
+  checkQuote2 as checkQuote,
+  checkQuoteRequest2 as checkQuoteRequest,
   checkRebuild2 as checkRebuild,
   checkRebuildId2 as checkRebuildId,
   checkRedriveCount2 as checkRedriveCount,

@@ -1,0 +1,95 @@
+/** The plans that a household can buy, each once, with their premiums in cents. */
+import type { Assistance } from './assistance.ts';
+import { isOfferedTo, priceCard } from './eligibility.ts';
+import { type Household, toHousehold } from './household.ts';
+import type { Variant } from './id.ts';
+import type { Market } from './market.ts';
+import { takeShare } from './money.ts';
+import type { Place } from './premium.ts';
+import type { PlanCard, RateCard } from './rate-card.ts';
+import type { Quote, QuoteRequest } from './types.ts';
+import { chooseVariant } from './variant.ts';
+
+export interface Offer {
+  readonly plan: PlanCard;
+  readonly premium: number;
+  /** The part of the household's credit that this plan gets. */
+  readonly credit: number;
+  /** The variant that the household should get, if it is not stored and the offer shows the standard one. */
+  readonly missingVariant: Variant | undefined;
+  /** Whether the plan could get a credit, but does not state the share of its premium that a credit may pay. */
+  readonly lacksEhbShare: boolean;
+}
+
+/** A plan that these people may be able to buy, but that cannot be priced. */
+export interface LeftOut {
+  readonly plan: PlanCard;
+  readonly reason: Quote['leftOut'][number]['reason'];
+}
+
+export function findOffers(
+  request: QuoteRequest,
+  market: Market,
+  place: Place,
+  { enrollees, silverVariant, credit }: Assistance,
+): { offers: Offer[]; leftOut: LeftOut[]; household: Household } {
+  const { exchange = 'on', hasCatastrophicExemption } = request;
+  const household = toHousehold(enrollees);
+  const nonSmokers = enrollees.some(({ usesTobacco }) => usesTobacco)
+    ? toHousehold(enrollees.map(({ age, relationship }) => ({ age, relationship })))
+    : undefined;
+  const amount = credit?.amount ?? 0;
+  const offers: Offer[] = [];
+  const leftOut: LeftOut[] = [];
+  for (const card of chooseCards(request, market, silverVariant)) {
+    const { plan } = card;
+    const { variant, metal } = plan.kind;
+    if (!isOfferedTo(plan, household, place, hasCatastrophicExemption)) continue;
+    const premium = priceCard(card, place, household);
+    if (premium === 'not-sold' || premium === 'sold-elsewhere') continue;
+    const isOnExchange = exchange !== 'off' && variant !== '00';
+    const wanted = isOnExchange ? chooseVariant(plan.kind, silverVariant) : '00';
+    const isWanted = (variant ?? '01') === wanted;
+    if (typeof premium !== 'number' || !(isWanted || (variant ?? '01') === '01')) {
+      leftOut.push({ plan, reason: typeof premium === 'number' ? 'missing-variant' : premium });
+      continue;
+    }
+    // A credit pays only for essential health benefits, and never for a tobacco surcharge (26 CFR 1.36B-3(d), (j)).
+    const getsCredit = amount > 0 && isOnExchange && metal !== 'catastrophic';
+    const base = nonSmokers === undefined ? premium : priceCard(card, place, nonSmokers);
+    const share = plan.ehbShare ?? (credit?.given === undefined ? 0 : 1);
+    offers.push({
+      plan,
+      premium,
+      credit: getsCredit && typeof base === 'number' ? Math.min(amount, takeShare(base, share), premium) : 0,
+      missingVariant: isWanted ? undefined : wanted,
+      lacksEhbShare: getsCredit && plan.ehbShare === undefined,
+    });
+  }
+  return { offers, leftOut, household };
+}
+
+/** Returns one card for each plan: the household's variant, or else the standard one, or else any other. */
+function chooseCards(
+  { market = 'individual', coverage = 'medical', exchange = 'on' }: QuoteRequest,
+  { cards }: Market,
+  silverVariant: Variant,
+): Iterable<RateCard> {
+  const rank = ({ plan: { kind } }: RateCard): number => {
+    const { variant = '01' } = kind;
+    if (variant === chooseVariant(kind, silverVariant)) return 0;
+    if (variant === '01') return 1;
+    return variant === '00' ? 3 : 2;
+  };
+  const chosen = new Map<string, RateCard>();
+  for (const card of cards) {
+    const { kind, objectId } = card.plan;
+    if (kind.market !== market || kind.isDental !== (coverage === 'dental')) continue;
+    if (exchange === (kind.variant === '00' ? 'on' : 'off')) continue;
+    const other = chosen.get(kind.standardId);
+    const order =
+      other === undefined ? -1 : rank(card) - rank(other) || (objectId < other.plan.objectId ? -1 : 1);
+    if (order < 0) chosen.set(kind.standardId, card);
+  }
+  return chosen.values();
+}

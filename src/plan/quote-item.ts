@@ -1,0 +1,108 @@
+/** A plan as a quote shows it. */
+import { type CareCost, findLimits, priceCare, sumCareCost, type Use } from './care-cost.ts';
+import { variantLabels } from './id.ts';
+import { fromCents, toCents } from './money.ts';
+import type { Offer } from './offers.ts';
+import { yearlyCost } from './premium.ts';
+import type { PlanCard } from './rate-card.ts';
+import type { Note, QuoteItem } from './types.ts';
+
+/** One list for each person who enrolls. */
+export type HouseholdCare = readonly (readonly Use[])[];
+
+export const netPremium = ({ premium, credit }: Offer): number => premium - credit;
+
+/** Returns the amount for the household as a whole, in dollars; undefined if the plan states none. */
+export function findHouseholdLimit(
+  { limits }: PlanCard,
+  size: number,
+  name: Parameters<typeof findLimits>[2],
+) {
+  const { perPerson, family } = findLimits(limits, size, name);
+  return size === 1 ? perPerson : family;
+}
+
+export function findWorstCase(offer: Offer, size: number): number | undefined {
+  const maximum = findHouseholdLimit(offer.plan, size, 'outOfPocketLimit');
+  return maximum === undefined ? undefined : yearlyCost(netPremium(offer), toCents(maximum));
+}
+
+export function findYearlyCost(offer: Offer, cost: ReturnType<typeof priceCare>): number | undefined {
+  return 'unknownService' in cost ? undefined : yearlyCost(netPremium(offer), sumCareCost(cost));
+}
+
+const toAmount = (cents: number | undefined) => (cents === undefined ? undefined : fromCents(cents));
+
+export function toItem(
+  offer: Offer,
+  care: HouseholdCare,
+  services: readonly string[] | undefined,
+): QuoteItem {
+  const { plan } = offer;
+  const { variant } = plan.kind;
+  const size = care.length;
+  const cost = priceCare(plan, care);
+  const known = 'unknownService' in cost || care.every((uses) => uses.length === 0) ? undefined : cost;
+  const perPerson = (name: 'deductible' | 'outOfPocketLimit') =>
+    size === 1 ? undefined : findLimits(plan.limits, size, name).perPerson;
+  const drugs = findLimits(plan.limits, size, 'drugDeductible');
+  return {
+    objectId: plan.objectId,
+    planName: plan.planName,
+    issuer: plan.issuer,
+    metalLevel: plan.metalLevel,
+    planType: plan.planType,
+    variant,
+    variantLabel: variant && variantLabels[variant],
+    premium: fromCents(offer.premium),
+    credit: fromCents(offer.credit),
+    netPremium: fromCents(netPremium(offer)),
+    careCost: known && fromCents(sumCareCost(known)),
+    careCostParts: known && toParts(known),
+    yearlyCost: toAmount(findYearlyCost(offer, cost)),
+    worstCase: toAmount(findWorstCase(offer, size)),
+    deductible: findHouseholdLimit(plan, size, 'deductible'),
+    deductiblePerPerson: perPerson('deductible'),
+    drugDeductible: size === 1 ? drugs.perPerson : drugs.family,
+    drugDeductiblePerPerson: size === 1 ? undefined : drugs.perPerson,
+    outOfPocketLimit: findHouseholdLimit(plan, size, 'outOfPocketLimit'),
+    outOfPocketLimitPerPerson: perPerson('outOfPocketLimit'),
+    isHsaEligible: plan.isHsaEligible,
+    isStandardized: plan.isStandardized,
+    needsReferral: plan.needsReferral,
+    hasChildDental: plan.hasChildDental,
+    hasAdultDental: plan.hasAdultDental,
+    documents: plan.documents,
+    services: services?.map((service) => ({ service, ...plan.benefits[service] })),
+    notes: listNotes(offer, 'unknownService' in cost ? cost.unknownService : undefined),
+  };
+}
+
+const toParts = ({ deductible, copay, coinsurance, notCovered }: CareCost) => ({
+  deductible: fromCents(deductible),
+  copay: fromCents(copay),
+  coinsurance: fromCents(coinsurance),
+  notCovered: fromCents(notCovered),
+});
+
+function listNotes(
+  { missingVariant, lacksEhbShare, credit }: Offer,
+  unknownService: string | undefined,
+): Note[] | undefined {
+  const notes: Note[] = [];
+  if (missingVariant !== undefined) {
+    const text = `You qualify for "${variantLabels[missingVariant]}", but that variant of this plan is not stored. Your costs for care would be lower than shown.`;
+    notes.push({ code: 'missing-variant', text });
+  }
+  if (lacksEhbShare) {
+    const effect =
+      credit > 0 ? 'The credit may pay slightly less than shown.' : 'No credit is applied to it.';
+    const text = `This plan does not state the share of its premium that a tax credit can pay. ${effect}`;
+    notes.push({ code: 'unknown-ehb-share', text });
+  }
+  if (unknownService !== undefined) {
+    const text = `This plan states no price for ${unknownService}, so the cost of your care is unknown.`;
+    notes.push({ code: 'unknown-price', text });
+  }
+  return notes.length === 0 ? undefined : notes;
+}

@@ -1,0 +1,120 @@
+/** Filters, counts and sorts the offers of a quote. */
+import { priceCare } from './care-cost.ts';
+import { parseObjectId, splitVariant, toObjectId } from './id.ts';
+import { toMetal } from './kind.ts';
+import { toCents } from './money.ts';
+import type { Offer } from './offers.ts';
+import {
+  findHouseholdLimit,
+  findWorstCase,
+  findYearlyCost,
+  type HouseholdCare,
+  netPremium,
+} from './quote-item.ts';
+import type { PlanCard } from './rate-card.ts';
+import type { Quote, QuoteRequest } from './types.ts';
+
+type Filter = NonNullable<QuoteRequest['filter']>;
+/** For each property of a filter, whether an offer meets it. */
+export type Conditions = ReadonlyMap<keyof Filter, (offer: Offer) => boolean>;
+
+const features = ['isHsaEligible', 'isStandardized', 'hasChildDental', 'hasAdultDental'] as const;
+
+export function toConditions(filter: Filter, householdSize: number): Conditions {
+  const { metalLevel, planType, issuer, objectId, deductibleMax, netPremiumMax } = filter;
+  const conditions = new Map<keyof Filter, (offer: Offer) => boolean>();
+  const addList = (
+    name: keyof Filter,
+    values: readonly string[] = [],
+    read: (plan: PlanCard) => string | undefined,
+  ) => {
+    const wanted = new Set(values.map((value) => value.toLowerCase()));
+    if (wanted.size > 0) conditions.set(name, ({ plan }) => wanted.has(read(plan)?.toLowerCase() ?? ''));
+  };
+  addList('metalLevel', metalLevel?.map(toMetal), (plan) => plan.kind.metal);
+  addList('planType', planType, (plan) => plan.planType);
+  addList('issuer', issuer, (plan) => plan.issuer);
+  if (objectId?.length) {
+    // An id of any variant finds the plan, because the variant changes with the income.
+    const wanted = new Set(objectId.map(withoutVariant));
+    conditions.set('objectId', ({ plan }) =>
+      plan.kind.variant === undefined
+        ? objectId.includes(plan.objectId)
+        : wanted.has(withoutVariant(plan.objectId)),
+    );
+  }
+  if (deductibleMax !== undefined) {
+    conditions.set(
+      'deductibleMax',
+      ({ plan }) => (findHouseholdLimit(plan, householdSize, 'deductible') ?? Infinity) <= deductibleMax,
+    );
+  }
+  if (netPremiumMax !== undefined)
+    conditions.set('netPremiumMax', (offer) => netPremium(offer) <= toCents(netPremiumMax));
+  for (const name of features) {
+    if (filter[name] !== undefined)
+      conditions.set(name, ({ plan }) => (plan[name] ?? false) === filter[name]);
+  }
+  return conditions;
+}
+
+function withoutVariant(objectId: string): string {
+  const parts = parseObjectId(objectId);
+  return parts === undefined
+    ? objectId
+    : toObjectId(parts.org, splitVariant(parts.id).standardId, parts.planYear);
+}
+
+export function filterOffers(
+  offers: readonly Offer[],
+  conditions: Conditions,
+  ignored?: keyof Filter,
+): Offer[] {
+  const tests = [...conditions].filter(([name]) => name !== ignored).map(([, test]) => test);
+  return offers.filter((offer) => tests.every((test) => test(offer)));
+}
+
+const maxFacetValues = 50;
+
+/** Each facet ignores its own filter, so that it shows what another choice would find. */
+export function countFacets(offers: readonly Offer[], conditions: Conditions): Quote['facets'] {
+  const count = (name: keyof Filter, read: (plan: PlanCard) => string | undefined) => {
+    const groups = Map.groupBy(filterOffers(offers, conditions, name), ({ plan }) => read(plan));
+    return [...groups]
+      .flatMap(([value, group]) => (value === undefined ? [] : [{ value, count: group.length }]))
+      .sort((a, b) => b.count - a.count || (a.value < b.value ? -1 : 1))
+      .slice(0, maxFacetValues);
+  };
+  return {
+    metalLevel: count('metalLevel', ({ kind }) => kind.metal?.replace(/^./, (first) => first.toUpperCase())),
+    planType: count('planType', (plan) => plan.planType),
+    issuer: count('issuer', (plan) => plan.issuer),
+    features: features.flatMap((name) => count(name, (plan) => (plan[name] ? name : undefined))),
+  };
+}
+
+/** Lowest first, and unknown amounts last. Ties go by net premium, then by id. */
+export function sortOffers(
+  offers: readonly Offer[],
+  sort: QuoteRequest['sort'],
+  care: HouseholdCare,
+): Offer[] {
+  const keys = {
+    netPremium,
+    premium: (offer: Offer) => offer.premium,
+    yearlyCost: (offer: Offer) => findYearlyCost(offer, priceCare(offer.plan, care)),
+    worstCase: (offer: Offer) => findWorstCase(offer, care.length),
+    deductible: ({ plan }: Offer) => findHouseholdLimit(plan, care.length, 'deductible'),
+    outOfPocketLimit: ({ plan }: Offer) => findHouseholdLimit(plan, care.length, 'outOfPocketLimit'),
+  };
+  const toKey = keys[sort ?? 'netPremium'];
+  return offers
+    .map((offer) => ({ offer, key: toKey(offer) ?? Number.MAX_VALUE }))
+    .sort(
+      (a, b) =>
+        a.key - b.key ||
+        netPremium(a.offer) - netPremium(b.offer) ||
+        (a.offer.plan.objectId < b.offer.plan.objectId ? -1 : 1),
+    )
+    .map(({ offer }) => offer);
+}
