@@ -1,4 +1,7 @@
 import { toWords } from '../plan/benefits.ts';
+import { toHousehold } from '../plan/household.ts';
+import { fromCents } from '../plan/money.ts';
+import { lowestPremium, toRates } from '../plan/premium.ts';
 import type { Plan } from '../plan/types.ts';
 import { baseUrl, useLoaded } from './api.ts';
 
@@ -27,13 +30,9 @@ export const keepHousehold = (query: URLSearchParams): URLSearchParams =>
   new URLSearchParams([...query].filter(([name]) => ['county', 'zipCode', 'age'].includes(name)));
 
 /** Returns the lowest price of a plan for one person, wherever it is sold. */
-export function findCheapest({ premiums = [] }: Plan, age: number): number | undefined {
-  const found = premiums.flatMap(({ prices = {}, lastAge = age, familyPrices = {} }) => {
-    // Each price holds from its age on, and JavaScript sorts such names as numbers.
-    const from = Object.keys(prices).findLast((each) => Number(each) <= age);
-    return (from === undefined || age > lastAge ? familyPrices.adult : prices[from]) ?? [];
-  });
-  return found.length === 0 ? undefined : Math.min(...found);
+export function findCheapest({ premiums }: Plan, age: number): number | undefined {
+  const cents = lowestPremium(toRates(premiums), toHousehold([{ age }]));
+  return cents === undefined ? undefined : fromCents(cents);
 }
 
 type Counties = Readonly<Record<string, string>>;
