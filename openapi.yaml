@@ -15,6 +15,9 @@ info:
     **Reading your own writes.** Every write returns a `Change-Token`. Send it with a read or a search to get a
     response that includes the write. An import with `hasToken=true` ends with one for all its writes.
 
+    **Public plans.** An operator can let anybody read one organization's current plans. The operations marked
+    `x-public` then also work without a token.
+
     **Errors** are `application/problem+json` (RFC 9457). `type` identifies the kind of error, `detail` says what to
     do. The header `Trace-Id` has the id by which the log of the server has the request. Unknown query parameters are
     rejected with 400, so that a misspelled filter does not match everything.
@@ -46,6 +49,7 @@ paths:
   /v1/plans:
     get:
       operationId: listPlans
+      x-public: true
       tags: [plans]
       summary: List plans
       description: >-
@@ -352,6 +356,7 @@ paths:
   /v1/suggestions:
     get:
       operationId: suggest
+      x-public: true
       tags: [search]
       summary: Suggest search terms
       description: >-
@@ -394,6 +399,7 @@ paths:
   /v1/quotes:
     post:
       operationId: createQuote
+      x-public: true
       tags: [quotes]
       summary: Quote plans for a household
       description: >-
@@ -442,6 +448,43 @@ paths:
         '413': { $ref: '#/components/responses/TooLarge' }
         '415': { $ref: '#/components/responses/UnsupportedMediaType' }
         '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/places:
+    get:
+      operationId: findPlaces
+      x-public: true
+      tags: [search]
+      summary: Find counties by ZIP code, city or name
+      description: >-
+        Returns the counties that a text may mean, each once. Those in which your organization has plans come first,
+        then whole names before beginnings, then larger places before smaller ones. ZIP codes and cities are from
+        GeoNames (geonames.org), licensed under CC BY 4.0.
+      security:
+        - oauth: ['plans:read']
+      parameters:
+        - name: q
+          in: query
+          required: true
+          description: A ZIP code, a county's FIPS code, or the beginning of a city or county, with or without its state.
+          schema: { $ref: '#/components/schemas/Words' }
+          example: Houston, TX
+        - name: limit
+          in: query
+          description: Maximum number of counties.
+          schema: { type: integer, minimum: 1, maximum: 50, default: 10 }
+        - $ref: '#/components/parameters/ChangeToken'
+      responses:
+        '200':
+          description: The counties, the most likely first.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Places' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
@@ -512,6 +555,7 @@ paths:
       - $ref: '#/components/parameters/PlanId'
     get:
       operationId: getPlan
+      x-public: { except: [asOf] }
       tags: [plans]
       summary: Get a plan
       description: >-
@@ -2861,6 +2905,31 @@ components:
         properties:
           value: { type: string, example: Gold }
           count: { type: integer, format: int64, minimum: 1 }
+    Places:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items:
+          type: array
+          maxItems: 50
+          items: { $ref: '#/components/schemas/Place' }
+    Place:
+      type: object
+      additionalProperties: false
+      required: [county, name, state, planYears]
+      example: { county: '48201', name: 'Harris County, TX', state: TX, city: Houston, planYears: [2027, 2026] }
+      properties:
+        county: { $ref: '#/components/schemas/County' }
+        name: { type: string }
+        state: { type: string }
+        city: { type: string, description: 'The city that matched, or that of the ZIP code.' }
+        zipCode: { type: string, description: 'Present if the text matched as a ZIP code, not as a FIPS code.' }
+        planYears:
+          type: array
+          maxItems: 20
+          description: The years for which your organization has plans in the county, newest first.
+          items: { type: integer }
     Suggestions:
       type: object
       additionalProperties: false

@@ -25,6 +25,9 @@ x-role: &role
     AUTH_ORG_CLAIM: ${AUTH_ORG_CLAIM:-}
     AUTH_DOCS_CLIENT_ID: ${AUTH_DOCS_CLIENT_ID:-}
     AUTH_REQUEST_PARAMETERS: ${AUTH_REQUEST_PARAMETERS:-}
+    PUBLIC_ORG: ${PUBLIC_ORG:-}
+    # Docker's networks. The API has no published port, so clients reach it only through the proxy.
+    TRUSTED_PROXIES: ${TRUSTED_PROXIES:-10.0.0.0/8,172.16.0.0/12,192.168.0.0/16}
     OTEL_EXPORTER_OTLP_ENDPOINT: ${OTEL_EXPORTER_OTLP_ENDPOINT}
     OTEL_TRACES_SAMPLER_ARG: ${OTEL_TRACES_SAMPLER_ARG}
     # `docker compose up` replaces all processes at once.

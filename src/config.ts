@@ -75,7 +75,7 @@ function isSet(env: Environment, name: string): boolean {
 }
 
 /** First words of variables that other programs use, too. */
-const commonWords = new Set(['NODE', 'LOG', 'OTEL', 'REQUESTS']);
+const commonWords = new Set(['NODE', 'LOG', 'OTEL', 'REQUESTS', 'PUBLIC', 'TRUSTED']);
 const settingWords = new Set(
   [...names].map((name) => name.split('_', 1)[0] ?? '').filter((word) => !commonWords.has(word)),
 );

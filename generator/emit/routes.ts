@@ -73,11 +73,12 @@ function listMediaTypes({ method, body }: Operation): Record<string, string> {
 
 /** The order of the members matters: Elysia runs the macros of a route in this order. */
 function emitOperation(operation: Operation, names: Names, bulk: Operation | undefined): string {
-  const { operationId, method, path, scopes, parameters, body } = operation;
+  const { operationId, method, path, scopes, publicExcept, parameters, body } = operation;
+  const access = publicExcept === undefined ? '' : `, publicExcept: ${literal([...publicExcept], 3)}`;
   const mediaTypes = body?.content.map(({ mediaType }) => mediaType) ?? [];
   const produces = listProduced(operation);
   const members = [
-    `operation: { id: ${quoted(operationId)}, path: ${quoted(path)}, answers: answers.${operationId} }`,
+    `operation: { id: ${quoted(operationId)}, path: ${quoted(path)}, answers: answers.${operationId}${access} }`,
     ...(scopes === undefined ? [] : [`scopes: ${literal([...scopes], 3)}`]),
     ...(body === undefined ? [] : [`consumes: ${literal({ required: body.required, mediaTypes }, 3)}`]),
     ...(produces.length === 0 ? [] : [`produces: ${literal(produces, 3)}`]),

@@ -4,7 +4,7 @@ import { readAnswers } from './answers.ts';
 import { readRequestBody } from './content.ts';
 import { readParameters } from './parameters.ts';
 import { refuseKeys } from './schema.ts';
-import { readScopes } from './security.ts';
+import { readPublic, readScopes } from './security.ts';
 
 const methods: Readonly<Record<string, Method>> = {
   get: 'GET',
@@ -57,12 +57,14 @@ function readOperation(
     const why = 'HTTP gives it no meaning (RFC 9110 §9.3)';
     source.fail([...path, 'requestBody'], `a body of a ${method}`, why, 'use POST');
   }
+  const parameters = readParameters(source, item, path, operationId);
   return {
     operationId,
     method,
     path: template,
     scopes: readScopes(source, path),
-    parameters: readParameters(source, item, path, operationId),
+    publicExcept: readPublic(source, path, parameters),
+    parameters,
     body,
     answers: readAnswers(source, path, operationId, problems),
   };

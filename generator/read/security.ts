@@ -1,4 +1,5 @@
 import { isObject } from '../json.ts';
+import type { Parameter } from '../model.ts';
 import type { Path, Source } from '../source.ts';
 
 /** Reads the required scopes of an operation; undefined if it requires no token. */
@@ -18,4 +19,28 @@ export function readScopes(source: Source, operation: Path): readonly string[] |
     source.fail([...at, 'type'], `security scheme of type ${value.type}`, why, 'use oauth2');
   }
   return scopes.map(String);
+}
+
+/**
+ * Reads `x-public`, which lets a server allow an operation without a token. An empty entry in `security` would say that
+ * every server does, and would change the signatures of generated clients.
+ *
+ * @returns the query parameters that still require a token; undefined if the whole operation does
+ */
+export function readPublic(
+  source: Source,
+  operation: Path,
+  parameters: readonly Parameter[],
+): readonly string[] | undefined {
+  const path = [...operation, 'x-public'];
+  const value = source.get(path);
+  if (value === undefined) return undefined;
+  if (value === true) return [];
+  const except = isObject(value) ? value['except'] : undefined;
+  const isInQuery = (name: unknown) => parameters.some((each) => each.in === 'query' && each.name === name);
+  if (!Array.isArray(except) || !except.every(isInQuery)) {
+    const why = 'a misspelled name would make a parameter public';
+    source.fail(path, 'this x-public', why, 'write `true`, or `except` with names of query parameters');
+  }
+  return except.map(String);
 }

@@ -61,6 +61,7 @@ const refusals: readonly (readonly [error: string, from: string, to: string])[] 
   ['the type of a problem is an absolute URI', "'https://library.example/problems/'", 'problems'],
   // Security and paths
   ['alternatives in security', '- tokens: [lend]', '- tokens: [lend]\n        - {}'],
+  ['this x-public', 'operationId: changeBook', 'operationId: changeBook\n      x-public: { except: [lost] }'],
   ['only bearer tokens', 'type: oauth2', 'type: http'],
   ['segment isbn-{isbn}', '/books/{isbn}:', '/books/isbn-{isbn}:'],
   ['segment books:lend', '/books/{isbn}:', '/books:lend/{isbn}:'],

@@ -12,6 +12,8 @@ export interface Principal {
   readonly scopes: ReadonlySet<string>;
   /** The token's `exp` claim, in seconds since 1970. */
   readonly expiresAtS: number;
+  /** Whether the caller has no token, and reads the public organization's plans. */
+  readonly isAnonymous?: boolean;
 }
 
 /** Why a request has no principal: no credentials at all, or an invalid token (RFC 6750 §3.1). */

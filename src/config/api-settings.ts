@@ -1,5 +1,5 @@
-import { integer, origins } from './fields.ts';
-import { setting } from './setting.ts';
+import { integer, networks, organization, origins } from './fields.ts';
+import { optional, setting } from './setting.ts';
 
 const gib = 1_073_741_824;
 
@@ -59,6 +59,22 @@ export const requestSettings = {
     integer(1, 1_000_000_000),
     600_000,
     'maximum requests of one organisation in a minute, for each process; further ones are answered 429',
+  ),
+  publicOrg: optional(
+    'PUBLIC_ORG',
+    organization,
+    'the organization whose current plans anybody may read without a token: [sign-in.md](sign-in.md#public-plans)',
+  ),
+  requestsPerAddress: setting(
+    'REQUESTS_PER_ADDRESS',
+    integer(1, 1_000_000_000),
+    600,
+    'maximum requests without a token from one address in a minute, for each process',
+  ),
+  trustedProxies: optional(
+    'TRUSTED_PROXIES',
+    networks,
+    'proxies whose last entry in `X-Forwarded-For` counts as the address of a caller without a token',
   ),
   exports: setting('EXPORTS', integer(0, 10_000), 64, 'maximum concurrent exports of a process'),
   exportsPerOrg: setting('EXPORTS_PER_ORG', integer(0, 10_000), 4, 'the same for one organisation'),

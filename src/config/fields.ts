@@ -1,3 +1,6 @@
+import type { BlockList } from 'node:net';
+import { parseNetworks } from '../lib/networks.ts';
+
 /** Parses the text of a setting. */
 export interface Field<Value> {
   /** Returns undefined for a text that is not allowed. */
@@ -95,6 +98,16 @@ export const origins: Field<readonly string[]> = {
 function parseOrigin(value: string): string | undefined {
   return /^https?:/.test(value) && URL.parse(value)?.origin === value ? value : undefined;
 }
+
+export const networks: Field<BlockList> = {
+  parse: parseNetworks,
+  allowed: 'IP addresses or networks like `10.0.0.0/8`, separated by commas',
+};
+
+export const organization: Field<string> = {
+  parse: (value) => (/^\P{Cc}{1,255}$/u.test(value) ? value : undefined),
+  allowed: 'the name of an organization',
+};
 
 export function choice<const Value extends string>(...values: readonly Value[]): Field<Value> {
   return {

@@ -55,12 +55,12 @@ export interface Client {
 
 /**
  * Returns whose plans a principal may see and change: those of its organisation; all with the scope `plans:admin`, or
- * if organisations are not separated.
+ * if organisations are not separated. An anonymous caller only ever sees the public organization.
  *
  * @throws {Failure} `foreign-org` if that would be none, because a misspelt claim must not look like an empty store
  */
-export function toCaller({ hasOrgs }: Context, { org, orgFault, scopes }: Principal): Caller {
-  const all = !hasOrgs || scopes.has('plans:admin');
+export function toCaller({ hasOrgs }: Context, { org, orgFault, scopes, isAnonymous }: Principal): Caller {
+  const all = !isAnonymous && (!hasOrgs || scopes.has('plans:admin'));
   if (!all && org === undefined)
     throw new Failure('foreign-org', orgFault ?? 'The token names no organisation.');
   return { org, all };

@@ -30,8 +30,9 @@ export function acquireSlot(
   { principal, signal }: Client,
 ): DisposableStack {
   const limit = context.limits[what];
-  const slot = limit.acquire(chargedTo(context, principal));
-  if (slot === 'caller') throw tooMany(what, limit.bounds.maxPerCaller);
+  const owner = chargedTo(context, principal);
+  const slot = limit.acquire(owner);
+  if (slot === 'caller') throw tooMany(what, limit.maxOf(owner), principal.isAnonymous);
   if (slot === 'total') throw tooManyInTotal(`open ${what}`);
   if (signal.aborted) slot.dispose();
   else signal.addEventListener('abort', () => slot.dispose(), { once: true });
@@ -39,8 +40,9 @@ export function acquireSlot(
 }
 
 /** Returns the error for a caller that has reached its limit. */
-export function tooMany(what: string, max: number): Failure {
-  const detail = `Your organisation has reached its limit of ${max} open ${what}. Finish one, or retry later.`;
+export function tooMany(what: string, max: number, isAnonymous = false): Failure {
+  const who = isAnonymous ? 'address' : 'organisation';
+  const detail = `Your ${who} has reached its limit of ${max} open ${what}. Finish one, or retry later.`;
   return new Failure('too-many-requests', detail, { retryAfterS });
 }
 

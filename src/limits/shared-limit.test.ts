@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { SharedLimit } from './shared-limit.ts';
+import { ownerOf, SharedLimit } from './shared-limit.ts';
 
 test('a caller at its limit does not block others', () => {
   const limit = new SharedLimit({ maxPerCaller: 2, maxTotal: 3 });
@@ -43,4 +43,17 @@ test('never exceeds a limit or loses a slot, in any order of calls', () => {
       }
     }),
   );
+});
+
+test('anonymous callers together hold at most a quarter, and nothing of their organization', () => {
+  const limit = new SharedLimit({ maxPerCaller: 16, maxTotal: 16 });
+  const at = (subject: string) => ownerOf({ org: 'o', issuer: '', subject, isAnonymous: true });
+  const first = limit.open(at('192.0.2.1'));
+  expect(first.grow(2)).toBe(true);
+  expect(limit.exhausted(at('192.0.2.1'))).toBe('caller');
+  expect(limit.open(at('192.0.2.2')).grow(2)).toBe(true);
+  expect(limit.exhausted(at('192.0.2.3'))).toBe('total');
+  expect(limit.exhausted('o', 12)).toBeUndefined();
+  first.release();
+  expect(limit.exhausted(at('192.0.2.3'))).toBeUndefined();
 });

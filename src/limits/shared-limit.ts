@@ -3,11 +3,16 @@ interface Caller {
   readonly org: string | undefined;
   readonly issuer: string;
   readonly subject: string;
+  readonly isAnonymous?: boolean;
 }
 
-/** Returns the key by which limits count a caller: its organisation, or its subject if it has none. */
-export function ownerOf({ org, issuer, subject }: Caller): string {
-  // Names of organisations have no control characters, so this cannot be one.
+/** Begins the key of every anonymous caller. */
+const anonymous = '\t';
+
+/** Returns the key by which limits count a caller: its organisation, or its subject if it has none or is anonymous. */
+export function ownerOf({ org, issuer, subject, isAnonymous }: Caller): string {
+  // Names of organisations have no control characters, so these cannot be one.
+  if (isAnonymous) return `${anonymous}${subject}`;
   return org ?? `\n${issuer} ${subject}`;
 }
 
@@ -21,14 +26,20 @@ export interface Bounds {
 /**
  * Limits how much each caller, and all callers together, may hold at a time. Callers that hold nothing take no memory. A
  * caller is a result of `ownerOf`.
+ *
+ * Anybody can be many anonymous callers. So together they get no more than one organization, and at most a quarter of
+ * the total. Each of them gets half of that.
  */
 export class SharedLimit {
   readonly bounds: Bounds;
   readonly #held = new Map<string, number>();
+  readonly #maxAnonymous: number;
   #total = 0;
+  #anonymousTotal = 0;
 
   constructor(bounds: Bounds) {
     this.bounds = bounds;
+    this.#maxAnonymous = Math.min(bounds.maxPerCaller, Math.ceil(bounds.maxTotal / 4));
   }
 
   /** How much all callers hold. */
@@ -36,9 +47,15 @@ export class SharedLimit {
     return this.#total;
   }
 
+  /** Returns how much one caller may hold. */
+  maxOf(caller: string): number {
+    return caller.startsWith(anonymous) ? Math.ceil(this.#maxAnonymous / 2) : this.bounds.maxPerCaller;
+  }
+
   /** Returns the limit that the caller would exceed by holding more; undefined if there is enough left. */
   exhausted(caller: string, amount = 1): 'caller' | 'total' | undefined {
-    if ((this.#held.get(caller) ?? 0) + amount > this.bounds.maxPerCaller) return 'caller';
+    if ((this.#held.get(caller) ?? 0) + amount > this.maxOf(caller)) return 'caller';
+    if (caller.startsWith(anonymous) && this.#anonymousTotal + amount > this.#maxAnonymous) return 'total';
     return this.#total + amount > this.bounds.maxTotal ? 'total' : undefined;
   }
 
@@ -66,6 +83,7 @@ export class SharedLimit {
     if (held > 0) this.#held.set(caller, held);
     else this.#held.delete(caller);
     this.#total += difference;
+    if (caller.startsWith(anonymous)) this.#anonymousTotal += difference;
   }
 }
 

@@ -95,6 +95,7 @@ export async function runApi(
   const limits = toLimits(config);
   const cursors = new OpenCursors(concurrencyLimit(config.searchCursors, config.searchCursorsPerOrg));
   const { keys, authenticate } = openAuthentication(config, logger, extractBearer);
+  const { publicOrg, trustedProxies } = config;
   const server = createServer({
     handlers,
     furtherFaults,
@@ -121,16 +122,18 @@ export async function runApi(
       hasOrgs: config.authOrgs === 'on',
     },
     authenticate,
+    publicAccess: publicOrg === undefined ? undefined : { org: publicOrg, trustedProxies },
     corsOrigins: config.corsOrigins,
     documentation: await readDocumentation({
       clientId: config.authDocsClientId,
+      publicOrg,
       signIn: createSignIn(config.authIssuer, config.authRequestParameters),
       logger,
     }),
     logger,
     meter: measureRequests(metrics),
     limits: requestLimits,
-    rate: new RequestRate(config.requestsPerOrg),
+    rate: new RequestRate(config.requestsPerOrg, config.requestsPerAddress),
     validateResponses: config.validateResponses,
     connectionIdleS: config.connectionIdleS,
     streamIdleMs: config.streamIdleMs,

@@ -10,6 +10,8 @@ export interface Target {
   readonly id: string | undefined;
   /** The path template; null if there is none. */
   readonly path: string | null;
+  /** See `Operation`. */
+  readonly publicExcept?: readonly string[] | undefined;
   readonly write: (call: Call, set: ResponseState, answer: AnyAnswer) => Payload;
 }
 

@@ -1,5 +1,6 @@
 import { Elysia } from 'elysia';
 import type { Authenticate, AuthenticationFailure, Principal } from '../auth/principal.ts';
+import { type PublicAccess, toAnonymous } from '../auth/public-access.ts';
 import { type AnyAnswer, HttpProblemError, problem } from './answer.ts';
 import type { RequestLimits } from './body-limits.ts';
 import { Call, type Target } from './call.ts';
@@ -20,6 +21,8 @@ export interface Operation {
   /** The path template, such as `/v1/plans/{objectId}`. */
   readonly path: string;
   readonly answers: Answers;
+  /** Present if the operation is `x-public`: the query parameters that still need a token. */
+  readonly publicExcept?: readonly string[];
 }
 
 /** The answer to methods that a path does not have, and to OPTIONS. */
@@ -34,6 +37,8 @@ export interface PathMethods {
 
 export interface ProtocolOptions extends WriterOptions {
   readonly authenticate: Authenticate;
+  /** Undefined if every request needs a token. */
+  readonly publicAccess?: PublicAccess | undefined;
   /** Names the protected space in challenges (RFC 9110 §11.5). */
   readonly realm: string;
   readonly limits: RequestLimits;
@@ -54,14 +59,14 @@ export interface ProtocolOptions extends WriterOptions {
  * would parse everything, and functions that may wait must be `async`.
  */
 export function protocol(options: ProtocolOptions) {
-  const { authenticate, realm, limits, rate, furtherFaults = {}, idleTimeout } = options;
+  const { authenticate, publicAccess, realm, limits, rate, furtherFaults = {}, idleTimeout } = options;
   const { write, writeFor, answerTo } = createWriter(options);
 
   return new Elysia()
     .decorate('call', undefined as unknown as Call)
     .macro({
-      operation: ({ id, path, answers }: Operation) => {
-        const target: Target = { id, path, write: writeFor(id, answers) };
+      operation: ({ id, path, answers, publicExcept }: Operation) => {
+        const target: Target = { id, path, publicExcept, write: writeFor(id, answers) };
         return {
           beforeHandle(context) {
             idleTimeout?.hold(context.request);
@@ -77,10 +82,22 @@ export function protocol(options: ProtocolOptions) {
           rate?.charge(found, set.headers as Record<string, string | number>);
         };
         return {
-          beforeHandle({ call, request, set }) {
+          beforeHandle({ call, request, set, server }) {
             const { headers } = request;
-            const found = authenticate(readHeader(headers, 'authorization', maxAuthorizationLength));
+            const authorization = readHeader(headers, 'authorization', maxAuthorizationLength);
             const state = set as ResponseState;
+            if (
+              authorization === null &&
+              publicAccess !== undefined &&
+              call.target.publicExcept !== undefined
+            ) {
+              return admit(
+                call,
+                state,
+                toAnonymous(publicAccess, server?.requestIP(request)?.address, headers),
+              );
+            }
+            const found = authenticate(authorization);
             if (!(found instanceof Promise)) return admit(call, state, found);
             return awaitReserved(found, headers, limits).then((later) => admit(call, state, later));
           },
@@ -101,6 +118,7 @@ export function protocol(options: ProtocolOptions) {
       parameters: (declared: readonly Parameter[]) => ({
         beforeHandle({ call, request, params }) {
           readParameters(call, declared, params, request);
+          if (call.principal?.isAnonymous) refusePrivateParameters(call, realm);
         },
       }),
       requestBody: (declared: RequestBody) => ({
@@ -132,6 +150,13 @@ export function protocol(options: ProtocolOptions) {
       if (call === undefined || call.isAnswered) return;
       return call.target.write(call, set, answerTo(error, call));
     });
+}
+
+/** @throws {HttpProblemError} 401 if the request has a parameter that the contract does not make public */
+function refusePrivateParameters({ target, query }: Call, realm: string): void {
+  const name = target.publicExcept?.find((each) => query[each] !== undefined);
+  if (name === undefined) return;
+  throw unauthorized({ code: 'unauthenticated', detail: `Send an access token to use \`${name}\`.` }, realm);
 }
 
 /** The parts of Elysia's context that a handler needs, once the hooks of its route have run. */

@@ -4,17 +4,20 @@ import { HttpProblemError } from './answer.ts';
 
 const windowMs = 60_000;
 
-/** Limits the requests of each organisation in a minute, and tells clients how many they have left. */
+/** Further addresses in one minute count as one, so that the counts take bounded memory. */
+const maxCallers = 100_000;
+
+/** Limits the requests of each organization and anonymous address in a minute, and tells clients how many are left. */
 export class RequestRate {
-  readonly #max: number;
-  readonly #policy: string;
+  readonly #perOrg: Quota;
+  readonly #perAddress: Quota;
   /** Requests of this minute, by caller. */
   readonly #counts = new Map<string, number>();
   #endsMs = 0;
 
-  constructor(max: number) {
-    this.#max = max;
-    this.#policy = `"org";q=${max};w=${windowMs / 1_000}`;
+  constructor(maxPerOrg: number, maxPerAddress = maxPerOrg) {
+    this.#perOrg = toQuota('org', 'Your organisation', maxPerOrg);
+    this.#perAddress = toQuota('address', 'Your address', maxPerAddress);
   }
 
   /**
@@ -28,17 +31,33 @@ export class RequestRate {
       this.#counts.clear();
       this.#endsMs = nowMs + windowMs;
     }
-    const owner = ownerOf(principal);
+    const { name, who, max, policy } = principal.isAnonymous ? this.#perAddress : this.#perOrg;
+    let owner = ownerOf(principal);
+    if (principal.isAnonymous && this.#counts.size >= maxCallers && !this.#counts.has(owner)) {
+      owner = ownerOf({ ...principal, subject: 'others' });
+    }
     const count = (this.#counts.get(owner) ?? 0) + 1;
     const resetS = Math.ceil((this.#endsMs - nowMs) / 1_000);
-    headers['ratelimit-policy'] = this.#policy;
-    headers['ratelimit'] = `"org";r=${Math.max(this.#max - count, 0)};t=${resetS}`;
-    if (count > this.#max) {
+    headers['ratelimit-policy'] = policy;
+    headers['ratelimit'] = `"${name}";r=${Math.max(max - count, 0)};t=${resetS}`;
+    if (count > max) {
       throw new HttpProblemError('too-many-requests', {
-        detail: `Your organisation has sent ${this.#max} requests in this minute. Retry after ${resetS} s.`,
+        detail: `${who} has sent ${max} requests in this minute. Retry after ${resetS} s.`,
         headers: { 'retry-after': resetS },
       });
     }
     this.#counts.set(owner, count);
   }
+}
+
+interface Quota {
+  readonly name: string;
+  /** Begins a sentence. */
+  readonly who: string;
+  readonly max: number;
+  readonly policy: string;
+}
+
+function toQuota(name: string, who: string, max: number): Quota {
+  return { name, who, max, policy: `"${name}";q=${max};w=${windowMs / 1_000}` };
 }

@@ -13,6 +13,7 @@ import {
 } from './dead-letters.ts';
 import { deletePlan } from './delete-plan.ts';
 import { exportPlans } from './export-plans.ts';
+import { findPlaces } from './find-places.ts';
 import { getDifference } from './get-difference.ts';
 import { getIndexing } from './get-indexing.ts';
 import { getObject } from './get-object.ts';
@@ -65,6 +66,7 @@ export const handlers: Handlers<Context> = {
   redriveDeadLetters,
   startRebuild,
   suggest,
+  findPlaces,
   getRebuild,
   importPlans,
   exportPlans,

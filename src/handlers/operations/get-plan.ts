@@ -19,6 +19,7 @@ export const getPlan: Handlers<Context>['getPlan'] = (request, context) => {
     // Elasticsearch reads no fractions of seconds before 1970.
     return getPlanAsOf(Math.max(Date.parse(query.asOf), 0), request, context);
   }
+  if (principal.isAnonymous) return getPublicPlan(request, context);
   const plan = readThroughCache(context.store, toCaller(context, principal), params.objectId, {
     token: decodeChangeToken(headers['change-token']),
     // A failed `If-Match` is an error for the client, so it must be compared with the current plan.
@@ -28,6 +29,17 @@ export const getPlan: Handlers<Context>['getPlan'] = (request, context) => {
   });
   return plan instanceof Promise ? answerTo(plan, headers, context) : answerWith(plan, headers, context);
 };
+
+/** Reads past the cache, so that a crawler cannot evict the plans that signed-in callers use. */
+async function getPublicPlan(request: Requests['getPlan'], context: Context) {
+  const { params, headers, principal } = request;
+  using _slot = acquireSlot(context, 'searches', request);
+  const plan = await readThroughCache(context.store, toCaller(context, principal), params.objectId, {
+    token: decodeChangeToken(headers['change-token']),
+    revalidate: true,
+  });
+  return answerWith(plan, headers, context);
+}
 
 /** Reads the plan as it was at a time in milliseconds; `NaN` if the client sent none. */
 async function getPlanAsOf(atMs: number, request: Requests['getPlan'], context: Context) {

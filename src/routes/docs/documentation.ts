@@ -27,6 +27,8 @@ export interface DocumentationOptions {
    * later.
    */
   readonly signIn: () => Promise<SignIn>;
+  /** The organization whose plans the explorer may show without a sign-in. */
+  readonly publicOrg?: string | undefined;
   readonly logger: { warn(fields: object, message: string): void };
 }
 
@@ -88,7 +90,7 @@ export async function readDocumentation(
   };
   const currentPage = memoize((found) => represent(html, pagePolicy(found)));
   const currentExplorer = memoize((found) =>
-    represent(toExplorerPage(explorer, found, { clientId, scopes }), pagePolicy(found)),
+    represent(toExplorerPage(explorer, found, { clientId, scopes }, options.publicOrg), pagePolicy(found)),
   );
   const currentContract = memoize((found) => represent(JSON.stringify(contractFor(contract, found))));
   const currentJson = memoize((found) => represent(JSON.stringify(withIssuer(stored, found), null, 2)));

@@ -78,12 +78,14 @@ export function toExplorerPage(
   html: string,
   signIn: SignIn | undefined,
   { clientId, scopes }: SignInOptions,
+  publicOrg: string | undefined,
 ): string {
   const settings = {
     'authorization-url': signIn?.authorizationUrl ?? '',
     'token-url': signIn?.tokenUrl ?? '',
     'client-id': clientId,
     scopes: scopes.join(' '),
+    ...(publicOrg !== undefined && { 'public-org': publicOrg }),
   };
   const attributes = Object.entries(settings).map(
     ([name, value]) => `data-${name}="${Bun.escapeHTML(value)}"`,

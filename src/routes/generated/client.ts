@@ -38,6 +38,9 @@ interface Routes {
     readonly quotes: {
       readonly post: Route<'createQuote'>;
     };
+    readonly places: {
+      readonly get: Route<'findPlaces'>;
+    };
     readonly search: {
       readonly post: Route<'searchPlans'>;
     };

@@ -58,6 +58,17 @@ export interface Requests {
     /** Aborted when the client disconnects before the response is complete. */
     readonly signal: ClientSignal;
   };
+  findPlaces: {
+    readonly params: Readonly<Record<never, never>>;
+    readonly query: { readonly q: operations['findPlaces']['parameters']['query']['q']; readonly limit: NonNullable<operations['findPlaces']['parameters']['query']['limit']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['findPlaces']['parameters']['header']>['Change-Token']>; };
+    readonly body: undefined;
+    readonly principal: Principal;
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
   searchPlans: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: Readonly<Record<never, never>>;
@@ -404,6 +415,14 @@ export interface Answers {
     | ProblemAnswer<'invalid-body', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['createQuote']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['createQuote']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['createQuote']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['createQuote']['responses'][503]['headers']['Retry-After'] }>>;
+  findPlaces: 
+    | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['findPlaces']['responses'][200]['content']['application/json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['findPlaces']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['findPlaces']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['findPlaces']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['findPlaces']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['findPlaces']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['findPlaces']['responses'][503]['headers']['Retry-After'] }>>;
   searchPlans: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['searchPlans']['responses'][200]['content']['application/json']> }
     | ProblemAnswer<'malformed-body' | 'malformed-parameter' | 'foreign-cursor', Only<NoHeaders>>

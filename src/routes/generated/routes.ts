@@ -15,7 +15,7 @@ export function createRoutes<Context>(
   return new Elysia({ strictPath: true })
     .use(protocol(options))
     .get('/v1/plans', answer('listPlans'), {
-      operation: { id: 'listPlans', path: '/v1/plans', answers: answers.listPlans },
+      operation: { id: 'listPlans', path: '/v1/plans', answers: answers.listPlans, publicExcept: [] },
       scopes: ['plans:read'],
       produces: ['application/json'],
       parameters: [
@@ -82,7 +82,7 @@ export function createRoutes<Context>(
       },
     })
     .get('/v1/suggestions', answer('suggest'), {
-      operation: { id: 'suggest', path: '/v1/suggestions', answers: answers.suggest },
+      operation: { id: 'suggest', path: '/v1/suggestions', answers: answers.suggest, publicExcept: [] },
       scopes: ['plans:read'],
       produces: ['application/json'],
       parameters: [
@@ -96,7 +96,7 @@ export function createRoutes<Context>(
       methods: { path: '/v1/suggestions', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     })
     .post('/v1/quotes', answer('createQuote'), {
-      operation: { id: 'createQuote', path: '/v1/quotes', answers: answers.createQuote },
+      operation: { id: 'createQuote', path: '/v1/quotes', answers: answers.createQuote, publicExcept: [] },
       scopes: ['plans:read'],
       consumes: { required: true, mediaTypes: ['application/json'] },
       produces: ['application/json'],
@@ -109,6 +109,20 @@ export function createRoutes<Context>(
     .all('/v1/quotes', () => undefined, {
       parse: 'none',
       methods: { path: '/v1/quotes', allow: 'OPTIONS, POST', accepts: { 'accept-post': 'application/json' } },
+    })
+    .get('/v1/places', answer('findPlaces'), {
+      operation: { id: 'findPlaces', path: '/v1/places', answers: answers.findPlaces, publicExcept: [] },
+      scopes: ['plans:read'],
+      produces: ['application/json'],
+      parameters: [
+        { in: 'query', name: 'q', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkWords },
+        { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 10, check: checks.checkFindPlacesQueryLimit },
+        { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+      ],
+    })
+    .all('/v1/places', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/places', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     })
     .post('/v1/search', answer('searchPlans'), {
       operation: { id: 'searchPlans', path: '/v1/search', answers: answers.searchPlans },
@@ -126,7 +140,7 @@ export function createRoutes<Context>(
       methods: { path: '/v1/search', allow: 'OPTIONS, POST', accepts: { 'accept-post': 'application/json' } },
     })
     .get('/v1/plans/:objectId', answer('getPlan'), {
-      operation: { id: 'getPlan', path: '/v1/plans/{objectId}', answers: answers.getPlan },
+      operation: { id: 'getPlan', path: '/v1/plans/{objectId}', answers: answers.getPlan, publicExcept: ['asOf'] },
       scopes: ['plans:read'],
       produces: ['application/json'],
       parameters: [

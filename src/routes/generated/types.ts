@@ -64,6 +64,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/places": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Find counties by ZIP code, city or name
+         * @description Returns the counties that a text may mean, each once. Those in which your organization has plans come first, then whole names before beginnings, then larger places before smaller ones. ZIP codes and cities are from GeoNames (geonames.org), licensed under CC BY 4.0.
+         */
+        get: operations["findPlaces"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/search": {
         parameters: {
             query?: never;
@@ -1632,6 +1652,32 @@ export interface components {
             /** Format: int64 */
             count: number;
         }[];
+        Places: {
+            items: components["schemas"]["Place"][];
+        };
+        /**
+         * @example {
+         *       "county": "48201",
+         *       "name": "Harris County, TX",
+         *       "state": "TX",
+         *       "city": "Houston",
+         *       "planYears": [
+         *         2027,
+         *         2026
+         *       ]
+         *     }
+         */
+        Place: {
+            county: components["schemas"]["County"];
+            name: string;
+            state: string;
+            /** @description The city that matched, or that of the ZIP code. */
+            city?: string;
+            /** @description Present if the text matched as a ZIP code, not as a FIPS code. */
+            zipCode?: string;
+            /** @description The years for which your organization has plans in the county, newest first. */
+            planYears: number[];
+        };
         Suggestions: {
             /**
              * @example [
@@ -3673,6 +3719,46 @@ export interface operations {
             413: components["responses"]["TooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Invalid"];
+            429: components["responses"]["TooManyRequests"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    findPlaces: {
+        parameters: {
+            query: {
+                /**
+                 * @description A ZIP code, a county's FIPS code, or the beginning of a city or county, with or without its state.
+                 * @example Houston, TX
+                 */
+                q: components["schemas"]["Words"];
+                /** @description Maximum number of counties. */
+                limit?: number;
+            };
+            header?: {
+                /**
+                 * @description The `Change-Token` of an earlier write. The response then includes that write, or is 503 if that takes too long.
+                 * @example 1511222400000000
+                 */
+                "Change-Token"?: components["parameters"]["ChangeToken"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The counties, the most likely first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Places"];
+                };
+            };
+            400: components["responses"]["Malformed"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            406: components["responses"]["NotAcceptable"];
             429: components["responses"]["TooManyRequests"];
             503: components["responses"]["Unavailable"];
         };

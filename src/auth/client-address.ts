@@ -1,0 +1,39 @@
+import { type BlockList, isIPv4, isIPv6 } from 'node:net';
+import { toFamily } from '../lib/networks.ts';
+
+/**
+ * Returns the key by which limits count an anonymous caller: its IPv4 address, or its IPv6 /64, because one device can
+ * use every address of that.
+ *
+ * @param peer the other end of the connection
+ * @param forwardedFor only its last entry is from the proxy; the client can write the others
+ */
+export function findClientAddress(
+  peer: string | undefined,
+  forwardedFor: string | null,
+  proxies: BlockList | undefined,
+): string {
+  const direct = normalize(peer ?? '');
+  if (direct === undefined) return 'unknown';
+  const isProxy = proxies?.check(direct, toFamily(direct)) === true;
+  const forwarded = isProxy ? normalize(forwardedFor?.split(',').at(-1)?.trim() ?? '') : undefined;
+  const address = forwarded ?? direct;
+  return isIPv4(address) ? address : `${address.split(':', 4).join(':')}::/64`;
+}
+
+/** Returns an IPv4 address, or all eight groups of an IPv6 address. Some proxies add a port. */
+function normalize(text: string): string | undefined {
+  if (isIPv4(text)) return text;
+  const host = URL.parse(`http://${isIPv6(text) ? `[${text.split('%')[0]}]` : text}`)?.hostname ?? '';
+  if (isIPv4(host)) return host;
+  if (!host.startsWith('[')) return undefined;
+  const [head = [], tail = []] = host
+    .slice(1, -1)
+    .split('::')
+    .map((half) => (half === '' ? [] : half.split(':')));
+  const groups = [...head, ...Array<string>(8 - head.length - tail.length).fill('0'), ...tail];
+  if (groups.slice(0, 6).join(':') !== '0:0:0:0:0:ffff') return groups.join(':');
+  // A socket that listens on IPv6 shows IPv4 clients like this (RFC 4291 §2.5.5.2).
+  const pairs = groups.slice(6).map((group) => Number.parseInt(group, 16));
+  return pairs.flatMap((pair) => [pair >> 8, pair & 0xff]).join('.');
+}

@@ -1,0 +1,41 @@
+import type { Query, Search } from '../client.ts';
+import { type PageBounds, readHits } from '../pages.ts';
+import { anyOf, ofOrg } from './clauses.ts';
+
+const maxYears = 20;
+
+/** Matches plans that are sold in a county or in a part of it. */
+const soldIn = (county: string): Query => ({
+  nested: {
+    path: 'premiums',
+    query: anyOf([{ term: { 'premiums.places': county } }, { prefix: { 'premiums.places': `${county}/` } }]),
+    ignore_unmapped: true,
+  },
+});
+
+interface YearsAggregation {
+  readonly doc_count: number;
+  readonly years: { readonly buckets: readonly { readonly key: number }[] };
+}
+
+/** Returns the plan years, newest first, of each county in which plans are sold. Throws `Failure('unavailable')`. */
+export async function findCountyYears(
+  search: Search,
+  org: string | undefined,
+  counties: readonly string[],
+  bounds: Omit<PageBounds, 'limit'>,
+): Promise<ReadonlyMap<string, number[]>> {
+  if (counties.length === 0) return new Map();
+  const filters = Object.fromEntries(counties.map((county) => [county, soldIn(county)]));
+  const years = { terms: { field: 'planYear', size: maxYears, order: { _key: 'desc' as const } } };
+  const request = {
+    index: search.names.plans,
+    query: { bool: { filter: [...ofOrg(org), { term: { relation: 'plan' } }] } },
+    aggs: { counties: { filters: { filters }, aggs: { years } } },
+  };
+  const { aggregations } = await readHits(search, { ...bounds, limit: 0 }, request);
+  // The aggregation above.
+  const found = aggregations?.['counties'] as { buckets: Record<string, YearsAggregation> } | undefined;
+  const sold = Object.entries(found?.buckets ?? {}).filter(([, bucket]) => bucket.doc_count > 0);
+  return new Map(sold.map(([county, bucket]) => [county, bucket.years.buckets.map(({ key }) => key)]));
+}
