@@ -289,6 +289,7 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
     post:
       operationId: createPlan
@@ -351,6 +352,7 @@ paths:
         '415': { $ref: '#/components/responses/UnsupportedMediaType' }
         '422': { $ref: '#/components/responses/InvalidOrReused' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
 
   /v1/suggestions:
@@ -395,6 +397,7 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
   /v1/quotes:
     post:
@@ -449,6 +452,7 @@ paths:
         '415': { $ref: '#/components/responses/UnsupportedMediaType' }
         '422': { $ref: '#/components/responses/Invalid' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/places:
@@ -486,6 +490,7 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/search:
@@ -548,6 +553,7 @@ paths:
         '415': { $ref: '#/components/responses/UnsupportedMediaType' }
         '422': { $ref: '#/components/responses/Invalid' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/plans/{objectId}:
@@ -601,6 +607,7 @@ paths:
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
     put:
       operationId: replacePlan
@@ -663,6 +670,7 @@ paths:
         '422': { $ref: '#/components/responses/Invalid' }
         '428': { $ref: '#/components/responses/PreconditionRequired' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
     patch:
       operationId: patchPlan
@@ -741,6 +749,7 @@ paths:
         '422': { $ref: '#/components/responses/InvalidResult' }
         '428': { $ref: '#/components/responses/PreconditionRequired' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
     delete:
       operationId: deletePlan
@@ -774,6 +783,7 @@ paths:
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '428': { $ref: '#/components/responses/PreconditionRequired' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
 
   /v1/plans/{objectId}/indexing:
@@ -800,6 +810,7 @@ paths:
         '404': { $ref: '#/components/responses/NotFound' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/plans/{objectId}/revisions:
@@ -833,6 +844,7 @@ paths:
         '404': { $ref: '#/components/responses/NotFound' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/plans/{objectId}/revisions/{revision}:
@@ -858,6 +870,7 @@ paths:
         '404': { $ref: '#/components/responses/NotFound' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/plans/{objectId}/revisions/{revision}/undo:
@@ -903,6 +916,7 @@ paths:
         '422': { $ref: '#/components/responses/InvalidWithoutChange' }
         '428': { $ref: '#/components/responses/PreconditionRequired' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
 
   /v1/plans/{objectId}/difference:
@@ -944,6 +958,7 @@ paths:
         '404': { $ref: '#/components/responses/NotFound' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/objects/{objectId}:
@@ -984,6 +999,7 @@ paths:
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/markets/{state}/{planYear}:
@@ -1022,6 +1038,7 @@ paths:
         '404': { $ref: '#/components/responses/NotFound' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
     patch:
       operationId: declareMarket
@@ -1053,6 +1070,7 @@ paths:
         '415': { $ref: '#/components/responses/UnsupportedMediaType' }
         '422': { $ref: '#/components/responses/Invalid' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
 
   /v1/changes:
@@ -1108,6 +1126,7 @@ paths:
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '410': { $ref: '#/components/responses/Gone' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/pipeline:
@@ -1131,6 +1150,7 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/dead-letters:
@@ -1161,6 +1181,7 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/dead-letters/{deadLetterId}:
@@ -1185,6 +1206,7 @@ paths:
         '404': { $ref: '#/components/responses/NotFound' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
     delete:
       operationId: dropDeadLetter
@@ -1204,6 +1226,7 @@ paths:
         '404': { $ref: '#/components/responses/NotFound' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/dead-letters/{deadLetterId}/redrive:
@@ -1231,6 +1254,7 @@ paths:
         '404': { $ref: '#/components/responses/NotFound' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/dead-letter-redrives:
@@ -1254,6 +1278,7 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/index-rebuilds:
@@ -1284,6 +1309,7 @@ paths:
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '409': { $ref: '#/components/responses/Rebuilding' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/index-rebuilds/{rebuildId}:
@@ -1312,6 +1338,7 @@ paths:
         '404': { $ref: '#/components/responses/NotFound' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/imports:
@@ -1387,6 +1414,7 @@ paths:
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '415': { $ref: '#/components/responses/UnsupportedMediaType' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/exports:
@@ -1436,6 +1464,7 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
   /livez:
@@ -1453,6 +1482,7 @@ paths:
               schema: { $ref: '#/components/schemas/Health' }
         '400': { $ref: '#/components/responses/MalformedHeader' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
 
   /readyz:
     get:
@@ -1471,6 +1501,7 @@ paths:
               schema: { $ref: '#/components/schemas/Health' }
         '400': { $ref: '#/components/responses/MalformedHeader' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/NotReady' }
 
   /metrics:
@@ -1488,6 +1519,7 @@ paths:
               schema: { $ref: '#/components/schemas/Metrics' }
         '400': { $ref: '#/components/responses/MalformedHeader' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
 
 components:
   securitySchemes:
@@ -1868,6 +1900,10 @@ components:
         RateLimit-Policy: { $ref: '#/components/headers/RateLimitPolicy' }
       content: *problem
       x-problems: [too-many-requests]
+    HeadTooLarge:
+      description: >-
+        The URL and headers together exceed 16 KB, even if each parameter is valid. Send fewer or shorter values. The
+        HTTP server answers without a body and closes the connection.
     Unavailable:
       description: Temporarily unavailable. Retry after `Retry-After` seconds.
       headers:

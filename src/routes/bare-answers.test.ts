@@ -83,3 +83,12 @@ describe("Bun's HTTP server", () => {
     expect(await exchangeRaw(request)).toStartWith('HTTP/1.1 200 ');
   });
 });
+
+test('every operation declares 431, because valid parameters and headers can add up to more than 16 KB', async () => {
+  const { paths } = await Bun.file(new URL('generated/openapi.json', import.meta.url)).json();
+  const operations = Object.values(paths)
+    .flatMap(Object.values)
+    .filter(({ operationId }) => operationId);
+  expect(operations.length).toBeGreaterThan(20);
+  expect(operations.filter(({ responses }) => responses[431] === undefined)).toEqual([]);
+});

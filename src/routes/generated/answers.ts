@@ -46,6 +46,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
     503: {
       mediaType: 'application/problem+json',
       headers: [
@@ -149,6 +154,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
     503: {
       mediaType: 'application/problem+json',
       headers: [
@@ -195,6 +205,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
         { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
       ],
       content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
     },
     503: {
       mediaType: 'application/problem+json',
@@ -270,6 +285,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
     503: {
       mediaType: 'application/problem+json',
       headers: [
@@ -316,6 +336,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
         { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
       ],
       content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
     },
     503: {
       mediaType: 'application/problem+json',
@@ -394,6 +419,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
     503: {
       mediaType: 'application/problem+json',
       headers: [
@@ -467,6 +497,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
         { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
       ],
       content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
     },
     503: {
       mediaType: 'application/problem+json',
@@ -590,6 +625,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
     503: {
       mediaType: 'application/problem+json',
       headers: [
@@ -701,6 +741,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
     503: {
       mediaType: 'application/problem+json',
       headers: [
@@ -770,6 +815,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
     503: {
       mediaType: 'application/problem+json',
       headers: [
@@ -821,6 +871,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
         { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
       ],
       content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
     },
     503: {
       mediaType: 'application/problem+json',
@@ -876,6 +931,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
     503: {
       mediaType: 'application/problem+json',
       headers: [
@@ -927,6 +987,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
         { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
       ],
       content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1019,6 +1084,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
     503: {
       mediaType: 'application/problem+json',
       headers: [
@@ -1070,6 +1140,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
         { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
       ],
       content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1142,6 +1217,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
     503: {
       mediaType: 'application/problem+json',
       headers: [
@@ -1193,6 +1273,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
         { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
       ],
       content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1268,6 +1353,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
     503: {
       mediaType: 'application/problem+json',
       headers: [
@@ -1324,6 +1414,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
     503: {
       mediaType: 'application/problem+json',
       headers: [
@@ -1370,6 +1465,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
         { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
       ],
       content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1419,6 +1519,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
         { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
       ],
       content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1472,6 +1577,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
     503: {
       mediaType: 'application/problem+json',
       headers: [
@@ -1523,6 +1633,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
         { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
       ],
       content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1576,6 +1691,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
     503: {
       mediaType: 'application/problem+json',
       headers: [
@@ -1622,6 +1742,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
         { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
       ],
       content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1679,6 +1804,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
     503: {
       mediaType: 'application/problem+json',
       headers: [
@@ -1730,6 +1860,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
         { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
       ],
       content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1790,6 +1925,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
     503: {
       mediaType: 'application/problem+json',
       headers: [
@@ -1839,6 +1979,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
     503: {
       mediaType: 'application/problem+json',
       headers: [
@@ -1863,6 +2008,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       headers: [],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
+    },
   },
   getReadiness: {
     200: {
@@ -1879,6 +2029,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       mediaType: 'application/problem+json',
       headers: [],
       content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1903,6 +2058,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       mediaType: 'application/problem+json',
       headers: [],
       content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: undefined,
+      headers: [],
+      content: {},
     },
   },
 };
