@@ -17,6 +17,9 @@ const connectMs = 5_000;
 /** A question that these plans answer: which silver plans can a 40-year-old buy in Harris County, and at what price? */
 export const exampleQuestion = '/v1/plans?planYear=2026&county=48201&age=40&metalLevel=Silver&sort=premium';
 
+/** A request for `POST /v1/quotes` that these plans answer. */
+export const exampleQuote = { zipCode: '77004', people: [{ age: 34 }], limit: 3 };
+
 /** Reads the example plans, for the organisation in the token. */
 async function openExamples({ instance, token, print }: Pick<MainJobDeps, 'instance' | 'token' | 'print'>) {
   const files = ['plans.csv', 'premiums.csv'].map((name) => Bun.file(join(instance.root, 'examples', name)));

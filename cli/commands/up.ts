@@ -1,10 +1,11 @@
 import { read } from '../../local/api.ts';
-import { CliError } from '../../local/cli-error.ts';
+import { CliError, throwUnreachable } from '../../local/cli-error.ts';
 import { toEndpoints } from '../../local/endpoints.ts';
 import { engineKinds } from '../../local/engines/engine-kind.ts';
 import { followLogs } from '../../local/follow.ts';
 import { chooseInstance, type Environment, type Instance, replicasVariable } from '../../local/instance.ts';
 import { onInterrupt, untilAborted } from '../../local/interrupt.ts';
+import { defaultAccount } from '../../local/issuer/account.ts';
 import { examplePath, runMainJob } from '../../local/main-job.ts';
 import type { PartEvent } from '../../local/part.ts';
 import { type Print, seconds, table } from '../../local/print.ts';
@@ -15,7 +16,7 @@ import { printUpgrades } from '../../local/upgrade-progress.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { hidePasswords } from '../../src/lib/hide-passwords.ts';
 import { Names } from '../../src/names.ts';
-import { exampleQuestion, hasOwnPlans, writeExamples } from '../examples.ts';
+import { exampleQuote, hasOwnPlans, writeExamples } from '../examples.ts';
 
 export const up = defineCommand(
   'up',
@@ -31,14 +32,21 @@ export const up = defineCommand(
         value: 'containers|packages',
         text: 'How to run Redis, RabbitMQ and Elasticsearch. Default: as before; at first as containers if Docker can run them.',
       },
+      public: {
+        text: `Let anybody read the current plans of ${defaultAccount.org} and get quotes, without a token.`,
+      },
       replicas: {
         text: 'Run three Redis with three Sentinels, from packages. They stay until their data is deleted.',
       },
     },
-    examples: ['up', 'up --detach', 'up --engines packages', 'up --replicas'],
+    examples: ['up', 'up --detach', 'up --public', 'up --engines packages', 'up --replicas'],
   },
   async ({ values, env: given }) => {
-    const env = values.replicas ? { ...given, [replicasVariable]: '1' } : given;
+    const env: Environment = {
+      ...given,
+      ...(values.replicas && { [replicasVariable]: '1' }),
+      ...(values.public && { PUBLIC_ORG: given['PUBLIC_ORG'] || defaultAccount.org }),
+    };
     const instance = chooseInstance(env);
     const wanted = values.engines ?? (instance.hasReplicas ? 'packages' : undefined);
     const engines = engineKinds.find((kind) => kind === wanted);
@@ -64,6 +72,8 @@ export const up = defineCommand(
       started.control.close();
       if (values.replicas && started.control.env['REDIS_SENTINELS'] === undefined)
         throw new CliError(`Already running, without replicas. Stop it first: ${program} down`);
+      if (values.public && !(await isPublic(toEndpoints(instance, env).apiUrl)))
+        throw new CliError(`Already running, without public access. Stop it first: ${program} down`);
       console.log(`Already running. See ${program} status.\n\n${addresses(instance, env)}`);
       return 0;
     }
@@ -122,12 +132,7 @@ async function mainJob(
     }
     const { text, isFound } = await runMainJob({ instance, apiUrl, elasticsearchUrl, token, print });
     if (!isOwn) await writeExamples({ instance, apiUrl, token, print }, signal);
-    console.log(`\n${text}\n\n${addresses(instance, env)}\n`);
-    console.log(
-      'Read a plan, or ask which silver plans a 40-year-old can buy in Harris County, Texas, and at what price:\n',
-    );
-    const request = `curl -H 'Authorization: Bearer ${token}'`;
-    console.log(`${request} ${apiUrl}${examplePath}\n${request} '${apiUrl}${exampleQuestion}'`);
+    console.log(`\n${text}\n\n${addresses(instance, env)}\n\n${describeNextSteps(apiUrl, env)}`);
     if (isFound) return 0;
   } catch (error) {
     // After Ctrl-C, the engines stop, and requests fail.
@@ -135,6 +140,27 @@ async function mainJob(
     console.error(`\n${hidePasswords(error.message)}`);
   }
   return 1;
+}
+
+/** A request without a token is refused before anything else is checked. */
+async function isPublic(apiUrl: string): Promise<boolean> {
+  const response = await fetch(`${apiUrl}/v1/places`, { method: 'HEAD' }).catch((cause) =>
+    throwUnreachable('The API', cause),
+  );
+  return response.status !== 401;
+}
+
+function describeNextSteps(apiUrl: string, env: Environment): string {
+  const authorization = env['PUBLIC_ORG'] ? '' : ` -H "Authorization: Bearer $(${program} token)"`;
+  const body = JSON.stringify(exampleQuote);
+  return table([
+    ['Find a plan', `${apiUrl}/explore`],
+    [
+      'Get a quote',
+      `curl ${apiUrl}/v1/quotes${authorization} -H 'Content-Type: application/json' -d '${body}'`,
+    ],
+    ['Load real plans', `${program} import FILE…`],
+  ]);
 }
 
 function addresses(instance: Instance, env: Environment): string {
