@@ -1,15 +1,20 @@
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { call, mapEach, type Request } from '../local/api.ts';
 import { CliError, throwUnreachable } from '../local/cli-error.ts';
 import { sendCommand } from '../local/engines/redis.ts';
 import type { MainJobDeps } from '../local/main-job.ts';
 import { readClaim } from '../local/token.ts';
+import { type Line, readLines } from '../src/json/lines.ts';
 import type { Names } from '../src/names.ts';
+import type { Plan } from '../src/plan/types.ts';
 import { openPlanFiles } from '../src/plan-files/open-plan-files.ts';
 import type { UnreadableCell } from '../src/plan-files/sheets/row.ts';
 import { describe } from '../src/plan-files/sheets/unreadable.ts';
 import plan from '../test/fixtures/plan.json' with { type: 'json' };
+import { exampleState, exampleYears, listBenchmarkPlans, makeExampleMarket } from './examples/market.ts';
 import { sendAll } from './import/send-all.ts';
-import { type Answer, Sender } from './import/sender.ts';
+import { type Answer, maxLineBytes, Sender } from './import/sender.ts';
 import { toLines } from './import/table-import.ts';
 
 const connectMs = 5_000;
@@ -18,7 +23,7 @@ const connectMs = 5_000;
 export const exampleQuestion = '/v1/plans?planYear=2026&county=48201&age=40&metalLevel=Silver&sort=premium';
 
 /** A request for `POST /v1/quotes` that these plans answer. */
-export const exampleQuote = { zipCode: '77004', people: [{ age: 34 }], limit: 3 };
+export const exampleQuote = { zipCode: '77004', income: 30_000, people: [{ age: 34 }], limit: 3 };
 
 /** Reads the example plans, for the organisation in the token. */
 async function openExamples({ instance, token, print }: Pick<MainJobDeps, 'instance' | 'token' | 'print'>) {
@@ -32,14 +37,19 @@ async function openExamples({ instance, token, print }: Pick<MainJobDeps, 'insta
   return toLines({ plans, report, readStored: undefined, rules: undefined }, 0, print);
 }
 
+async function readTablePlans(reading: Parameters<typeof openExamples>[0]): Promise<Plan[]> {
+  const lines = await Array.fromAsync(await openExamples(reading));
+  return lines.map(({ bytes }) => JSON.parse(new TextDecoder().decode(bytes)));
+}
+
 /** Returns whether a store has plans that are no examples, of any organisation. */
 export async function hasOwnPlans(
   { redisUrl, names }: { readonly redisUrl: string; readonly names: Names },
   reading: Parameters<typeof openExamples>[0],
 ): Promise<boolean> {
-  const examples = new Set([plan.objectId]);
-  for await (const { bytes } of await openExamples(reading))
-    examples.add(JSON.parse(new TextDecoder().decode(bytes)).objectId);
+  const market = makeExampleMarket(readClaim(reading.token, 'org'));
+  const all = [plan, ...market, ...(await readTablePlans(reading))];
+  const examples = new Set(all.map(({ objectId }) => objectId));
   // One more than there are examples.
   const range = ['0', String(examples.size)];
   const found = await sendCommand(redisUrl, connectMs, 'ZRANGE', names.key('plans'), ...range).catch(
@@ -48,14 +58,91 @@ export async function hasOwnPlans(
   return Array.isArray(found) && found.some((id) => !examples.has(id));
 }
 
+type Target = Omit<MainJobDeps, 'elasticsearchUrl'>;
+
 /** Writes the plans of examples/plans.csv that do not exist yet. Throws a CliError if the API fails. */
-export async function writeExamples(
-  { apiUrl, ...reading }: Omit<MainJobDeps, 'elasticsearchUrl'>,
+export async function writeExamples(target: Target, signal: AbortSignal): Promise<void> {
+  await writeNew('examples/plans.csv', await openExamples(target), target, signal);
+}
+
+/**
+ * Writes the fictional market, and declares it whole in each year for which nothing else is declared. Call it after
+ * `writeExamples`, whose plans it marks as fictional: they would otherwise count as a real market and hide this one.
+ */
+export async function writeExampleMarket(target: Target, signal: AbortSignal): Promise<void> {
+  const plans = makeExampleMarket(readClaim(target.token, 'org'));
+  await mapEach(await readTablePlans(target), ({ objectId }) =>
+    send(target, 'PATCH', toPlanPath(objectId), [404], {
+      body: { attributes: fictional },
+      headers: { 'content-type': 'application/merge-patch+json', 'if-match': '*' },
+    }),
+  );
+  for (const year of exampleYears) {
+    if ((await readBenchmarkPlans(target, year)).length > 0) continue;
+    await send(target, 'PATCH', toMarketPath(year), [], {
+      body: { benchmarkPlans: listBenchmarkPlans(plans, year) },
+    });
+  }
+  const body = new Blob(plans.map((each) => `${JSON.stringify(each)}\n`));
+  await writeNew('fictional market', readLines(body.stream().getReader(), maxLineBytes), target, signal);
+}
+
+/** Deletes the example plans that nobody has changed, withdraws their declarations, and says what it did. */
+export async function removeExamples(target: Target): Promise<void> {
+  const market = makeExampleMarket(readClaim(target.token, 'org'));
+  for (const year of exampleYears) {
+    if (!isDeepStrictEqual(await readBenchmarkPlans(target, year), listBenchmarkPlans(market, year)))
+      continue;
+    await send(target, 'PATCH', toMarketPath(year), [], { body: { benchmarkPlans: [] } });
+  }
+  const mark = (each: Plan) => ({ ...each, attributes: { ...each.attributes, ...fictional } });
+  const outcomes = await mapEach([...market, ...(await readTablePlans(target))], async (example) => {
+    const path = toPlanPath(example.objectId);
+    const stored = await send(target, 'GET', path, [404]);
+    if (stored.status === 404) return 'absent';
+    if (!isDeepStrictEqual(mark(JSON.parse(stored.text)), mark(example))) return 'changed';
+    const headers = { 'if-match': stored.headers.get('etag') ?? '' };
+    return (await send(target, 'DELETE', path, [404, 412], { headers })).status === 412
+      ? 'changed'
+      : 'removed';
+  });
+  const count = (outcome: string) => outcomes.filter((each) => each === outcome).length;
+  if (count('removed') + count('changed') === 0) return;
+  const kept = count('changed') > 0 ? ` Kept ${count('changed')} that somebody has changed.` : '';
+  target.print(`Removed ${count('removed')} example plans.${kept}`);
+}
+
+const fictional = { fictional: 'Yes' };
+const toPlanPath = (objectId: string) => `/v1/plans/${encodeURIComponent(objectId)}`;
+const toMarketPath = (year: number) => `/v1/markets/${exampleState}/${year}`;
+
+async function readBenchmarkPlans(target: Target, year: number): Promise<readonly unknown[]> {
+  const { text } = await send(target, 'GET', toMarketPath(year), [404]);
+  return JSON.parse(text).benchmarkPlans ?? [];
+}
+
+/** @param tolerated error statuses that the caller handles; all others throw a CliError */
+async function send(
+  { apiUrl, token }: Target,
+  method: string,
+  path: string,
+  tolerated: readonly number[],
+  request?: Request,
+) {
+  const answer = await call({ url: apiUrl, token }, method, path, request).catch((cause) =>
+    throwUnreachable('The API', cause),
+  );
+  if (answer.status < 300 || tolerated.includes(answer.status)) return answer;
+  throw new CliError(`${method} ${path} answered ${answer.status}: ${answer.text}`);
+}
+
+async function writeNew(
+  source: string,
+  lines: AsyncIterator<Line>,
+  { apiUrl, token, print }: Target,
   signal: AbortSignal,
 ): Promise<void> {
-  const { token, print } = reading;
   const answers: Answer[] = [];
-  const lines = await openExamples(reading);
   await sendAll(new Sender(lines, (_, answer) => answers.push(answer)), {
     target: { url: apiUrl, existing: 'keep' },
     newToken: async () => token,
@@ -63,12 +150,12 @@ export async function writeExamples(
     signal,
     say: print,
   });
+  const refused = answers.find(({ status }) => status === 400 || status === 422);
+  if (refused !== undefined) throw new CliError(`${source}: ${JSON.stringify(refused.problem)}`);
   const created = answers.filter(({ outcome }) => outcome === 'created').length;
   const known = answers.length - created;
   if (created > 0) await untilSearchable(apiUrl, token, answers);
-  print(
-    `examples/plans.csv: ${created} plans were written${known > 0 ? `, ${known} were there already` : ''}`,
-  );
+  print(`${source}: ${created} plans were written${known > 0 ? `, ${known} were there already` : ''}`);
 }
 
 /** People search next, so a list that waits for the newest plan is requested first. */

@@ -16,7 +16,7 @@ import { printUpgrades } from '../../local/upgrade-progress.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { hidePasswords } from '../../src/lib/hide-passwords.ts';
 import { Names } from '../../src/names.ts';
-import { exampleQuote, hasOwnPlans, writeExamples } from '../examples.ts';
+import { exampleQuote, hasOwnPlans, writeExampleMarket, writeExamples } from '../examples.ts';
 
 export const up = defineCommand(
   'up',
@@ -131,7 +131,10 @@ async function mainJob(
       return 0;
     }
     const { text, isFound } = await runMainJob({ instance, apiUrl, elasticsearchUrl, token, print });
-    if (!isOwn) await writeExamples({ instance, apiUrl, token, print }, signal);
+    if (!isOwn) {
+      await writeExamples({ instance, apiUrl, token, print }, signal);
+      await writeExampleMarket({ instance, apiUrl, token, print }, signal);
+    }
     console.log(`\n${text}\n\n${addresses(instance, env)}\n\n${describeNextSteps(apiUrl, env)}`);
     if (isFound) return 0;
   } catch (error) {

@@ -1,6 +1,7 @@
 /** Which plans a household can buy, and what each will cost: the answer to `POST /v1/quotes`. */
 import { type Assistance, findAssistance } from './assistance.ts';
 import { careYears, defaultPrices, findDefaultPrice, listUses } from './care-years.ts';
+import { noteFictional, withoutMixing } from './fictional.ts';
 import { law as currentLaw, type Law, statesWithOwnSubsidies } from './law.ts';
 import type { Market } from './market.ts';
 import { findOffers } from './offers.ts';
@@ -27,10 +28,11 @@ const disclaimer =
 /** @param request one in which `findQuoteFaults` finds nothing */
 export function quote(
   request: QuoteRequest,
-  market: Market,
+  stored: Market,
   county: QuotedCounty,
   law: Law = currentLaw,
 ): Quote {
+  const market = withoutMixing(stored);
   const { zipCode, people, filter = {}, include = [], offset = 0, limit = defaultLimit } = request;
   const place = { county: market.county, zipCode, day: request.effectiveDate };
   const assistance: Assistance = isSubsidized(request)
@@ -66,12 +68,15 @@ export function quote(
     facets: include.includes('facets') ? countFacets(offers, conditions) : undefined,
     careYears: include.includes('careYears') ? pricedCareYears : undefined,
     defaultPrices: include.includes('careYears') ? defaultPrices : undefined,
-    assumptions: listAssumptions(
-      request,
-      county,
-      assistance,
-      care.some((uses) => uses.length > 0),
-    ),
+    assumptions: [
+      ...noteFictional(market),
+      ...listAssumptions(
+        request,
+        county,
+        assistance,
+        care.some((uses) => uses.length > 0),
+      ),
+    ],
     disclaimer,
   };
 }

@@ -41,6 +41,8 @@ export type PlanCard = Readonly<Pick<Plan, 'objectId' | '_org' | 'planType' | 'c
   readonly hasAdultDental: boolean;
   /** Whether the plan follows one of the standardized designs of CMS (45 CFR 156.201). */
   readonly isStandardized: boolean;
+  /** Whether it is a made-up example. */
+  readonly isFictional: boolean;
   readonly limits: Limits;
   /** By service code. The object has no prototype, so any text is a safe key. */
   readonly benefits: Readonly<Record<string, BenefitTerms>>;
@@ -61,7 +63,7 @@ const adultDental = ['routine-dental-adult', 'basic-dental-adult', 'major-dental
 
 export function toPlanCard(plan: Plan): PlanCard {
   const { _org, objectId, objectType, copay, otherTiers, ...limits } = plan.planCostShares;
-  const { hsaEligible, referralRequired, designType = '' } = plan.attributes ?? {};
+  const { fictional, hsaEligible, referralRequired, designType = '' } = plan.attributes ?? {};
   const { benefits, benefitBytes } = toBenefits(plan.benefits ?? []);
   const isCovered = (code: string) => benefits[code]?.covered === true;
   const rates = toRates(plan.premiums);
@@ -83,6 +85,7 @@ export function toPlanCard(plan: Plan): PlanCard {
     offeredTo: plan.offeredTo,
     diabetesCost: plan.diabetesCost,
     kind: findKind(plan),
+    isFictional: isYes(fictional),
     isHsaEligible: hsaEligible === undefined ? undefined : isYes(hsaEligible),
     needsReferral: referralRequired === undefined ? undefined : isYes(referralRequired),
     hasChildDental: plan.benefits?.length ? childDental.every(isCovered) : undefined,
