@@ -2965,7 +2965,7 @@ components:
           type: array
           maxItems: 20
           description: The years for which your organization has plans in the county, newest first.
-          items: { type: integer }
+          items: { type: integer, format: int32 }
     Suggestions:
       type: object
       additionalProperties: false

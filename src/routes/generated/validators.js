@@ -13710,6 +13710,7 @@ function validate1055(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1055.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkPlaces = validate1058;
+var formats24 = require_formats().fullFormats.int32;
 function validate177(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -13892,46 +13893,57 @@ function validate177(data, { instancePath = "", parentData, parentDataProperty, 
               }
               errors++;
             }
+            if (typeof data6 == "number" && isFinite(data6)) {
+              if (!formats24.validate(data6)) {
+                const err15 = { instancePath: instancePath + "/planYears/" + i0, schemaPath: "#/properties/planYears/else/items/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+                if (vErrors === null) {
+                  vErrors = [err15];
+                } else {
+                  vErrors.push(err15);
+                }
+                errors++;
+              }
+            }
           }
         }
         var _valid0 = _errs17 === errors;
         valid2 = _valid0;
       }
       if (!valid2) {
-        const err15 = { instancePath: instancePath + "/planYears", schemaPath: "#/properties/planYears/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        const err16 = { instancePath: instancePath + "/planYears", schemaPath: "#/properties/planYears/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
         if (vErrors === null) {
-          vErrors = [err15];
+          vErrors = [err16];
         } else {
-          vErrors.push(err15);
+          vErrors.push(err16);
         }
         errors++;
       }
       if (Array.isArray(data5)) {
         if (data5.length > 20) {
-          const err16 = { instancePath: instancePath + "/planYears", schemaPath: "#/properties/planYears/maxItems", keyword: "maxItems", params: { limit: 20 }, message: "must NOT have more than 20 items" };
+          const err17 = { instancePath: instancePath + "/planYears", schemaPath: "#/properties/planYears/maxItems", keyword: "maxItems", params: { limit: 20 }, message: "must NOT have more than 20 items" };
           if (vErrors === null) {
-            vErrors = [err16];
+            vErrors = [err17];
           } else {
-            vErrors.push(err16);
+            vErrors.push(err17);
           }
           errors++;
         }
       } else {
-        const err17 = { instancePath: instancePath + "/planYears", schemaPath: "#/properties/planYears/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err18 = { instancePath: instancePath + "/planYears", schemaPath: "#/properties/planYears/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err17];
+          vErrors = [err18];
         } else {
-          vErrors.push(err17);
+          vErrors.push(err18);
         }
         errors++;
       }
     }
   } else {
-    const err18 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err19 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err18];
+      vErrors = [err19];
     } else {
-      vErrors.push(err18);
+      vErrors.push(err19);
     }
     errors++;
   }
