@@ -2721,7 +2721,7 @@ components:
       additionalProperties: false
       required: [planYear, county, countyName, state, needsZipCode, people, items, total, leftOut, leftOutTotal, assumptions, disclaimer]
       properties:
-        planYear: { type: integer }
+        planYear: { type: integer, format: int32 }
         county: { $ref: '#/components/schemas/County' }
         countyName: { type: string, example: 'Harris County, TX' }
         state: { type: string, example: TX }
@@ -2739,7 +2739,7 @@ components:
               isQuoted: { type: boolean, description: Whether premiums and care include this person. }
         familyTier: { type: string, example: coupleAndOneChild, description: 'The tier assumed for plans priced by family tier, if the county has any.' }
         items: { type: array, items: { $ref: '#/components/schemas/QuoteItem' } }
-        total: { type: integer, description: The number of plans that match the filter. }
+        total: { type: integer, format: int32, description: The number of plans that match the filter. }
         leftOut:
           type: array
           maxItems: 100
@@ -2753,7 +2753,7 @@ components:
               planName: { type: string }
               issuer: { type: string }
               reason: { type: string, enum: [needs-zip-code, unknown-rate, no-family-tier, missing-variant] }
-        leftOutTotal: { type: integer }
+        leftOutTotal: { type: integer, format: int32 }
         facets:
           type: object
           description: Plans by value. Each count ignores the filter on its own property.
@@ -2805,10 +2805,10 @@ components:
         credit: { $ref: '#/components/schemas/Dollars', description: The monthly credit. Absent if it is unknown. }
         benchmark: { $ref: '#/components/schemas/Dollars', description: The monthly premium for essential health benefits in the second-lowest-cost silver plan. }
         benchmarkPlan: { type: string, description: The `objectId` of that plan. }
-        silverPlanCount: { type: integer, description: How many silver plans the benchmark was chosen from. }
-        issuerCount: { type: integer, description: How many insurers offer them. }
+        silverPlanCount: { type: integer, format: int32, description: How many silver plans the benchmark was chosen from. }
+        issuerCount: { type: integer, format: int32, description: How many insurers offer them. }
         povertyLine: { $ref: '#/components/schemas/Dollars' }
-        povertyPercent: { type: integer, description: 'Income as a percentage of the poverty line, without decimals.' }
+        povertyPercent: { type: integer, format: int32, description: 'Income as a percentage of the poverty line, without decimals.' }
         applicablePercentage: { type: number, format: double, example: 6.6, description: The percentage of its income that the household is expected to pay. }
         yearlyContribution: { $ref: '#/components/schemas/Dollars' }
         monthlyContribution: { $ref: '#/components/schemas/Dollars' }
@@ -2887,9 +2887,9 @@ components:
                   quantity: { type: number, format: double }
                   unit: { type: string }
                   period: { type: string }
-              freeVisits: { type: integer }
-              copayVisits: { type: integer }
-              maxCopayDays: { type: integer }
+              freeVisits: { type: integer, format: int32 }
+              copayVisits: { type: integer, format: int32 }
+              maxCopayDays: { type: integer, format: int32 }
               maxCoinsurance: { $ref: '#/components/schemas/Dollars' }
               isExcludedFromOutOfPocketLimit: { type: boolean }
         notes: { type: array, items: { $ref: '#/components/schemas/Note' }, description: What the shopper should know about these figures. }

@@ -7,6 +7,7 @@ export type Plan = Schemas['Plan'];
 export type Benefit = Schemas['Benefit'];
 export type Premium = Schemas['Premium'];
 export type CostShares = Schemas['MemberCostShare'];
+export type MarketDeclaration = Schemas['MarketDeclaration'];
 export type QuoteRequest = Schemas['QuoteRequest'];
 export type QuotePerson = Schemas['QuotePerson'];
 export type Care = Schemas['Care'];

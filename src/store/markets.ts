@@ -1,10 +1,10 @@
 import { Failure } from '../lib/failure.ts';
-import type { components } from '../routes/generated/types.ts';
+import type { MarketDeclaration } from '../plan/types.ts';
 import type { Store } from './connection.ts';
 import { asFailure, isConnectionFault, mapRedisErrors, outcomeUnknown, wasNeverSent } from './errors.ts';
 import { call } from './library.ts';
 
-export type Declaration = components['schemas']['MarketDeclaration'];
+export type Declaration = MarketDeclaration;
 
 export interface MarketName {
   readonly org: string;

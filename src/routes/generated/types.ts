@@ -1439,6 +1439,7 @@ export interface components {
             text: string;
         };
         Quote: {
+            /** Format: int32 */
             planYear: number;
             county: components["schemas"]["County"];
             /** @example Harris County, TX */
@@ -1460,7 +1461,10 @@ export interface components {
              */
             familyTier?: string;
             items: components["schemas"]["QuoteItem"][];
-            /** @description The number of plans that match the filter. */
+            /**
+             * Format: int32
+             * @description The number of plans that match the filter.
+             */
             total: number;
             /** @description Plans that these people may be able to buy, but that cannot be priced. The filter does not apply. */
             leftOut: {
@@ -1470,6 +1474,7 @@ export interface components {
                 /** @enum {string} */
                 reason: "needs-zip-code" | "unknown-rate" | "no-family-tier" | "missing-variant";
             }[];
+            /** Format: int32 */
             leftOutTotal: number;
             /** @description Plans by value. Each count ignores the filter on its own property. */
             facets?: {
@@ -1513,12 +1518,21 @@ export interface components {
             benchmark?: components["schemas"]["Dollars"];
             /** @description The `objectId` of that plan. */
             benchmarkPlan?: string;
-            /** @description How many silver plans the benchmark was chosen from. */
+            /**
+             * Format: int32
+             * @description How many silver plans the benchmark was chosen from.
+             */
             silverPlanCount?: number;
-            /** @description How many insurers offer them. */
+            /**
+             * Format: int32
+             * @description How many insurers offer them.
+             */
             issuerCount?: number;
             povertyLine?: components["schemas"]["Dollars"];
-            /** @description Income as a percentage of the poverty line, without decimals. */
+            /**
+             * Format: int32
+             * @description Income as a percentage of the poverty line, without decimals.
+             */
             povertyPercent?: number;
             /**
              * Format: double
@@ -1608,8 +1622,11 @@ export interface components {
                     unit: string;
                     period: string;
                 };
+                /** Format: int32 */
                 freeVisits?: number;
+                /** Format: int32 */
                 copayVisits?: number;
+                /** Format: int32 */
                 maxCopayDays?: number;
                 maxCoinsurance?: components["schemas"]["Dollars"];
                 isExcludedFromOutOfPocketLimit?: boolean;

@@ -17758,9 +17758,9 @@ function validate1083(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1083.evaluated = { props: { type: true, title: true, status: true, detail: true, instance: true, owner: true, counties: true, errors: true }, dynamicProps: false, dynamicItems: false };
 var checkQuote = validate1087;
-var schema300 = { type: "object", additionalProperties: false, required: ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], properties: { planYear: { type: "integer" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, state: { type: "string" }, needsZipCode: { type: "boolean" }, subsidy: { $ref: "#/$defs/Subsidy" }, people: { type: "array", items: { type: "object", additionalProperties: false, required: ["program", "isQuoted"], properties: { program: { $ref: "#/$defs/Program" }, isQuoted: { type: "boolean" } } } }, familyTier: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/QuoteItem" } }, total: { type: "integer" }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, leftOutTotal: { type: "integer" }, facets: { type: "object", additionalProperties: false, required: ["metalLevel", "planType", "issuer", "features"], properties: { metalLevel: { $ref: "#/$defs/FacetValues" }, planType: { $ref: "#/$defs/FacetValues" }, issuer: { $ref: "#/$defs/FacetValues" }, features: { $ref: "#/$defs/FacetValues" } } }, careYears: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "label", "care"], properties: { name: { type: "string" }, label: { type: "string" }, care: { type: "array", items: { $ref: "#/$defs/Care" } } } } }, defaultPrices: { type: "array", items: { type: "object", additionalProperties: false, required: ["service", "name", "price"], properties: { service: { type: "string" }, name: { type: "string" }, price: { $ref: "#/$defs/Dollars" } } } }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
+var schema300 = { type: "object", additionalProperties: false, required: ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], properties: { planYear: { type: "integer", format: "int32" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, state: { type: "string" }, needsZipCode: { type: "boolean" }, subsidy: { $ref: "#/$defs/Subsidy" }, people: { type: "array", items: { type: "object", additionalProperties: false, required: ["program", "isQuoted"], properties: { program: { $ref: "#/$defs/Program" }, isQuoted: { type: "boolean" } } } }, familyTier: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/QuoteItem" } }, total: { type: "integer", format: "int32" }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, leftOutTotal: { type: "integer", format: "int32" }, facets: { type: "object", additionalProperties: false, required: ["metalLevel", "planType", "issuer", "features"], properties: { metalLevel: { $ref: "#/$defs/FacetValues" }, planType: { $ref: "#/$defs/FacetValues" }, issuer: { $ref: "#/$defs/FacetValues" }, features: { $ref: "#/$defs/FacetValues" } } }, careYears: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "label", "care"], properties: { name: { type: "string" }, label: { type: "string" }, care: { type: "array", items: { $ref: "#/$defs/Care" } } } } }, defaultPrices: { type: "array", items: { type: "object", additionalProperties: false, required: ["service", "name", "price"], properties: { service: { type: "string" }, name: { type: "string" }, price: { $ref: "#/$defs/Dollars" } } } }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
 var schema269 = { type: "string", enum: ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
-var schema302 = { type: "object", additionalProperties: false, required: ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], properties: { status: { type: "string", enum: ["estimated", "income-too-low", "income-too-high", "other-program", "unknown-year", "unknown-state", "no-benchmark"] }, reason: { type: "string", enum: ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] }, detail: { type: "string" }, credit: { $ref: "#/$defs/Dollars" }, benchmark: { $ref: "#/$defs/Dollars" }, benchmarkPlan: { type: "string" }, silverPlanCount: { type: "integer" }, issuerCount: { type: "integer" }, povertyLine: { $ref: "#/$defs/Dollars" }, povertyPercent: { type: "integer" }, applicablePercentage: { type: "number" }, yearlyContribution: { $ref: "#/$defs/Dollars" }, monthlyContribution: { $ref: "#/$defs/Dollars" }, silverVariant: { type: "string" }, silverVariantLabel: { type: "string" }, steps: { type: "array", items: { type: "object", additionalProperties: false, required: ["text", "source"], properties: { text: { type: "string" }, source: { type: "string" } } } } } };
+var schema302 = { type: "object", additionalProperties: false, required: ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], properties: { status: { type: "string", enum: ["estimated", "income-too-low", "income-too-high", "other-program", "unknown-year", "unknown-state", "no-benchmark"] }, reason: { type: "string", enum: ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] }, detail: { type: "string" }, credit: { $ref: "#/$defs/Dollars" }, benchmark: { $ref: "#/$defs/Dollars" }, benchmarkPlan: { type: "string" }, silverPlanCount: { type: "integer", format: "int32" }, issuerCount: { type: "integer", format: "int32" }, povertyLine: { $ref: "#/$defs/Dollars" }, povertyPercent: { type: "integer", format: "int32" }, applicablePercentage: { type: "number" }, yearlyContribution: { $ref: "#/$defs/Dollars" }, monthlyContribution: { $ref: "#/$defs/Dollars" }, silverVariant: { type: "string" }, silverVariantLabel: { type: "string" }, steps: { type: "array", items: { type: "object", additionalProperties: false, required: ["text", "source"], properties: { text: { type: "string" }, source: { type: "string" } } } } } };
 function validate155(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -17947,57 +17947,55 @@ function validate155(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
+      if (typeof data6 == "number" && isFinite(data6)) {
+        if (!formats24.validate(data6)) {
+          const err17 = { instancePath: instancePath + "/silverPlanCount", schemaPath: "#/properties/silverPlanCount/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+          if (vErrors === null) {
+            vErrors = [err17];
+          } else {
+            vErrors.push(err17);
+          }
+          errors++;
+        }
+      }
     }
     if (data.issuerCount !== undefined && func3.call(data, "issuerCount")) {
       let data7 = data.issuerCount;
       if (!(typeof data7 == "number" && (!(data7 % 1) && !isNaN(data7)) && isFinite(data7))) {
-        const err17 = { instancePath: instancePath + "/issuerCount", schemaPath: "#/properties/issuerCount/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        const err18 = { instancePath: instancePath + "/issuerCount", schemaPath: "#/properties/issuerCount/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
         if (vErrors === null) {
-          vErrors = [err17];
+          vErrors = [err18];
         } else {
-          vErrors.push(err17);
+          vErrors.push(err18);
         }
         errors++;
+      }
+      if (typeof data7 == "number" && isFinite(data7)) {
+        if (!formats24.validate(data7)) {
+          const err19 = { instancePath: instancePath + "/issuerCount", schemaPath: "#/properties/issuerCount/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+          if (vErrors === null) {
+            vErrors = [err19];
+          } else {
+            vErrors.push(err19);
+          }
+          errors++;
+        }
       }
     }
     if (data.povertyLine !== undefined && func3.call(data, "povertyLine")) {
       let data8 = data.povertyLine;
       if (typeof data8 == "number" && isFinite(data8)) {
         if (data8 < 0 || isNaN(data8)) {
-          const err18 = { instancePath: instancePath + "/povertyLine", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          const err20 = { instancePath: instancePath + "/povertyLine", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
           if (vErrors === null) {
-            vErrors = [err18];
+            vErrors = [err20];
           } else {
-            vErrors.push(err18);
+            vErrors.push(err20);
           }
           errors++;
         }
       } else {
-        const err19 = { instancePath: instancePath + "/povertyLine", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
-        if (vErrors === null) {
-          vErrors = [err19];
-        } else {
-          vErrors.push(err19);
-        }
-        errors++;
-      }
-    }
-    if (data.povertyPercent !== undefined && func3.call(data, "povertyPercent")) {
-      let data9 = data.povertyPercent;
-      if (!(typeof data9 == "number" && (!(data9 % 1) && !isNaN(data9)) && isFinite(data9))) {
-        const err20 = { instancePath: instancePath + "/povertyPercent", schemaPath: "#/properties/povertyPercent/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
-        if (vErrors === null) {
-          vErrors = [err20];
-        } else {
-          vErrors.push(err20);
-        }
-        errors++;
-      }
-    }
-    if (data.applicablePercentage !== undefined && func3.call(data, "applicablePercentage")) {
-      let data10 = data.applicablePercentage;
-      if (!(typeof data10 == "number" && isFinite(data10))) {
-        const err21 = { instancePath: instancePath + "/applicablePercentage", schemaPath: "#/properties/applicablePercentage/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        const err21 = { instancePath: instancePath + "/povertyLine", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
         if (vErrors === null) {
           vErrors = [err21];
         } else {
@@ -18006,53 +18004,55 @@ function validate155(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
+    if (data.povertyPercent !== undefined && func3.call(data, "povertyPercent")) {
+      let data9 = data.povertyPercent;
+      if (!(typeof data9 == "number" && (!(data9 % 1) && !isNaN(data9)) && isFinite(data9))) {
+        const err22 = { instancePath: instancePath + "/povertyPercent", schemaPath: "#/properties/povertyPercent/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err22];
+        } else {
+          vErrors.push(err22);
+        }
+        errors++;
+      }
+      if (typeof data9 == "number" && isFinite(data9)) {
+        if (!formats24.validate(data9)) {
+          const err23 = { instancePath: instancePath + "/povertyPercent", schemaPath: "#/properties/povertyPercent/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+          if (vErrors === null) {
+            vErrors = [err23];
+          } else {
+            vErrors.push(err23);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.applicablePercentage !== undefined && func3.call(data, "applicablePercentage")) {
+      let data10 = data.applicablePercentage;
+      if (!(typeof data10 == "number" && isFinite(data10))) {
+        const err24 = { instancePath: instancePath + "/applicablePercentage", schemaPath: "#/properties/applicablePercentage/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err24];
+        } else {
+          vErrors.push(err24);
+        }
+        errors++;
+      }
+    }
     if (data.yearlyContribution !== undefined && func3.call(data, "yearlyContribution")) {
       let data11 = data.yearlyContribution;
       if (typeof data11 == "number" && isFinite(data11)) {
         if (data11 < 0 || isNaN(data11)) {
-          const err22 = { instancePath: instancePath + "/yearlyContribution", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          const err25 = { instancePath: instancePath + "/yearlyContribution", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
           if (vErrors === null) {
-            vErrors = [err22];
+            vErrors = [err25];
           } else {
-            vErrors.push(err22);
+            vErrors.push(err25);
           }
           errors++;
         }
       } else {
-        const err23 = { instancePath: instancePath + "/yearlyContribution", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
-        if (vErrors === null) {
-          vErrors = [err23];
-        } else {
-          vErrors.push(err23);
-        }
-        errors++;
-      }
-    }
-    if (data.monthlyContribution !== undefined && func3.call(data, "monthlyContribution")) {
-      let data12 = data.monthlyContribution;
-      if (typeof data12 == "number" && isFinite(data12)) {
-        if (data12 < 0 || isNaN(data12)) {
-          const err24 = { instancePath: instancePath + "/monthlyContribution", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
-          if (vErrors === null) {
-            vErrors = [err24];
-          } else {
-            vErrors.push(err24);
-          }
-          errors++;
-        }
-      } else {
-        const err25 = { instancePath: instancePath + "/monthlyContribution", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
-        if (vErrors === null) {
-          vErrors = [err25];
-        } else {
-          vErrors.push(err25);
-        }
-        errors++;
-      }
-    }
-    if (data.silverVariant !== undefined && func3.call(data, "silverVariant")) {
-      if (typeof data.silverVariant !== "string") {
-        const err26 = { instancePath: instancePath + "/silverVariant", schemaPath: "#/properties/silverVariant/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        const err26 = { instancePath: instancePath + "/yearlyContribution", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
         if (vErrors === null) {
           vErrors = [err26];
         } else {
@@ -18061,13 +18061,46 @@ function validate155(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
+    if (data.monthlyContribution !== undefined && func3.call(data, "monthlyContribution")) {
+      let data12 = data.monthlyContribution;
+      if (typeof data12 == "number" && isFinite(data12)) {
+        if (data12 < 0 || isNaN(data12)) {
+          const err27 = { instancePath: instancePath + "/monthlyContribution", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err27];
+          } else {
+            vErrors.push(err27);
+          }
+          errors++;
+        }
+      } else {
+        const err28 = { instancePath: instancePath + "/monthlyContribution", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err28];
+        } else {
+          vErrors.push(err28);
+        }
+        errors++;
+      }
+    }
+    if (data.silverVariant !== undefined && func3.call(data, "silverVariant")) {
+      if (typeof data.silverVariant !== "string") {
+        const err29 = { instancePath: instancePath + "/silverVariant", schemaPath: "#/properties/silverVariant/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err29];
+        } else {
+          vErrors.push(err29);
+        }
+        errors++;
+      }
+    }
     if (data.silverVariantLabel !== undefined && func3.call(data, "silverVariantLabel")) {
       if (typeof data.silverVariantLabel !== "string") {
-        const err27 = { instancePath: instancePath + "/silverVariantLabel", schemaPath: "#/properties/silverVariantLabel/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        const err30 = { instancePath: instancePath + "/silverVariantLabel", schemaPath: "#/properties/silverVariantLabel/type", keyword: "type", params: { type: "string" }, message: "must be string" };
         if (vErrors === null) {
-          vErrors = [err27];
+          vErrors = [err30];
         } else {
-          vErrors.push(err27);
+          vErrors.push(err30);
         }
         errors++;
       }
@@ -18080,82 +18113,82 @@ function validate155(data, { instancePath = "", parentData, parentDataProperty, 
           let data16 = data15[i0];
           if (data16 && typeof data16 == "object" && !Array.isArray(data16)) {
             if (data16.text === undefined || !func3.call(data16, "text")) {
-              const err28 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/required", keyword: "required", params: { missingProperty: "text" }, message: "must have required property '" + "text" + "'" };
+              const err31 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/required", keyword: "required", params: { missingProperty: "text" }, message: "must have required property '" + "text" + "'" };
               if (vErrors === null) {
-                vErrors = [err28];
+                vErrors = [err31];
               } else {
-                vErrors.push(err28);
+                vErrors.push(err31);
               }
               errors++;
             }
             if (data16.source === undefined || !func3.call(data16, "source")) {
-              const err29 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/required", keyword: "required", params: { missingProperty: "source" }, message: "must have required property '" + "source" + "'" };
+              const err32 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/required", keyword: "required", params: { missingProperty: "source" }, message: "must have required property '" + "source" + "'" };
               if (vErrors === null) {
-                vErrors = [err29];
+                vErrors = [err32];
               } else {
-                vErrors.push(err29);
+                vErrors.push(err32);
               }
               errors++;
             }
             for (const key1 of Object.keys(data16)) {
               if (!(key1 === "text" || key1 === "source")) {
-                const err30 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["text", "source"] }, message: "must NOT have additional properties" };
+                const err33 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["text", "source"] }, message: "must NOT have additional properties" };
                 if (vErrors === null) {
-                  vErrors = [err30];
+                  vErrors = [err33];
                 } else {
-                  vErrors.push(err30);
+                  vErrors.push(err33);
                 }
                 errors++;
               }
             }
             if (data16.text !== undefined && func3.call(data16, "text")) {
               if (typeof data16.text !== "string") {
-                const err31 = { instancePath: instancePath + "/steps/" + i0 + "/text", schemaPath: "#/properties/steps/items/properties/text/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                const err34 = { instancePath: instancePath + "/steps/" + i0 + "/text", schemaPath: "#/properties/steps/items/properties/text/type", keyword: "type", params: { type: "string" }, message: "must be string" };
                 if (vErrors === null) {
-                  vErrors = [err31];
+                  vErrors = [err34];
                 } else {
-                  vErrors.push(err31);
+                  vErrors.push(err34);
                 }
                 errors++;
               }
             }
             if (data16.source !== undefined && func3.call(data16, "source")) {
               if (typeof data16.source !== "string") {
-                const err32 = { instancePath: instancePath + "/steps/" + i0 + "/source", schemaPath: "#/properties/steps/items/properties/source/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                const err35 = { instancePath: instancePath + "/steps/" + i0 + "/source", schemaPath: "#/properties/steps/items/properties/source/type", keyword: "type", params: { type: "string" }, message: "must be string" };
                 if (vErrors === null) {
-                  vErrors = [err32];
+                  vErrors = [err35];
                 } else {
-                  vErrors.push(err32);
+                  vErrors.push(err35);
                 }
                 errors++;
               }
             }
           } else {
-            const err33 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            const err36 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
             if (vErrors === null) {
-              vErrors = [err33];
+              vErrors = [err36];
             } else {
-              vErrors.push(err33);
+              vErrors.push(err36);
             }
             errors++;
           }
         }
       } else {
-        const err34 = { instancePath: instancePath + "/steps", schemaPath: "#/properties/steps/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err37 = { instancePath: instancePath + "/steps", schemaPath: "#/properties/steps/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err34];
+          vErrors = [err37];
         } else {
-          vErrors.push(err34);
+          vErrors.push(err37);
         }
         errors++;
       }
     }
   } else {
-    const err35 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err38 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err35];
+      vErrors = [err38];
     } else {
-      vErrors.push(err35);
+      vErrors.push(err38);
     }
     errors++;
   }
@@ -18163,7 +18196,7 @@ function validate155(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate155.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema309 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "credit", "netPremium", "isStandardized", "hasAdultDental"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, variant: { type: "string" }, variantLabel: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, careCost: { $ref: "#/$defs/Dollars" }, careCostParts: { type: "object", additionalProperties: false, required: ["deductible", "copay", "coinsurance", "notCovered"], properties: { deductible: { $ref: "#/$defs/Dollars" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { $ref: "#/$defs/Dollars" }, notCovered: { $ref: "#/$defs/Dollars" } } }, yearlyCost: { $ref: "#/$defs/Dollars" }, worstCase: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, deductiblePerPerson: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, drugDeductiblePerPerson: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, outOfPocketLimitPerPerson: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, needsReferral: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, services: { type: "array", items: { type: "object", additionalProperties: false, required: ["service"], properties: { service: { type: "string" }, covered: { type: "boolean" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { type: "number" }, per: { $ref: "#/$defs/Per" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, text: { type: "string" }, limit: { type: "object", additionalProperties: false, required: ["quantity", "unit", "period"], properties: { quantity: { type: "number" }, unit: { type: "string" }, period: { type: "string" } } }, freeVisits: { type: "integer" }, copayVisits: { type: "integer" }, maxCopayDays: { type: "integer" }, maxCoinsurance: { $ref: "#/$defs/Dollars" }, isExcludedFromOutOfPocketLimit: { type: "boolean" } } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
+var schema309 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "credit", "netPremium", "isStandardized", "hasAdultDental"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, variant: { type: "string" }, variantLabel: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, careCost: { $ref: "#/$defs/Dollars" }, careCostParts: { type: "object", additionalProperties: false, required: ["deductible", "copay", "coinsurance", "notCovered"], properties: { deductible: { $ref: "#/$defs/Dollars" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { $ref: "#/$defs/Dollars" }, notCovered: { $ref: "#/$defs/Dollars" } } }, yearlyCost: { $ref: "#/$defs/Dollars" }, worstCase: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, deductiblePerPerson: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, drugDeductiblePerPerson: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, outOfPocketLimitPerPerson: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, needsReferral: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, services: { type: "array", items: { type: "object", additionalProperties: false, required: ["service"], properties: { service: { type: "string" }, covered: { type: "boolean" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { type: "number" }, per: { $ref: "#/$defs/Per" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, text: { type: "string" }, limit: { type: "object", additionalProperties: false, required: ["quantity", "unit", "period"], properties: { quantity: { type: "number" }, unit: { type: "string" }, period: { type: "string" } } }, freeVisits: { type: "integer", format: "int32" }, copayVisits: { type: "integer", format: "int32" }, maxCopayDays: { type: "integer", format: "int32" }, maxCoinsurance: { $ref: "#/$defs/Dollars" }, isExcludedFromOutOfPocketLimit: { type: "boolean" } } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
 function validate157(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -19128,23 +19161,22 @@ function validate157(data, { instancePath = "", parentData, parentDataProperty, 
                 }
                 errors++;
               }
+              if (typeof data44 == "number" && isFinite(data44)) {
+                if (!formats24.validate(data44)) {
+                  const err89 = { instancePath: instancePath + "/services/" + i0 + "/freeVisits", schemaPath: "#/properties/services/items/properties/freeVisits/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+                  if (vErrors === null) {
+                    vErrors = [err89];
+                  } else {
+                    vErrors.push(err89);
+                  }
+                  errors++;
+                }
+              }
             }
             if (data32.copayVisits !== undefined && func3.call(data32, "copayVisits")) {
               let data45 = data32.copayVisits;
               if (!(typeof data45 == "number" && (!(data45 % 1) && !isNaN(data45)) && isFinite(data45))) {
-                const err89 = { instancePath: instancePath + "/services/" + i0 + "/copayVisits", schemaPath: "#/properties/services/items/properties/copayVisits/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
-                if (vErrors === null) {
-                  vErrors = [err89];
-                } else {
-                  vErrors.push(err89);
-                }
-                errors++;
-              }
-            }
-            if (data32.maxCopayDays !== undefined && func3.call(data32, "maxCopayDays")) {
-              let data46 = data32.maxCopayDays;
-              if (!(typeof data46 == "number" && (!(data46 % 1) && !isNaN(data46)) && isFinite(data46))) {
-                const err90 = { instancePath: instancePath + "/services/" + i0 + "/maxCopayDays", schemaPath: "#/properties/services/items/properties/maxCopayDays/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+                const err90 = { instancePath: instancePath + "/services/" + i0 + "/copayVisits", schemaPath: "#/properties/services/items/properties/copayVisits/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
                 if (vErrors === null) {
                   vErrors = [err90];
                 } else {
@@ -19152,12 +19184,9 @@ function validate157(data, { instancePath = "", parentData, parentDataProperty, 
                 }
                 errors++;
               }
-            }
-            if (data32.maxCoinsurance !== undefined && func3.call(data32, "maxCoinsurance")) {
-              let data47 = data32.maxCoinsurance;
-              if (typeof data47 == "number" && isFinite(data47)) {
-                if (data47 < 0 || isNaN(data47)) {
-                  const err91 = { instancePath: instancePath + "/services/" + i0 + "/maxCoinsurance", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+              if (typeof data45 == "number" && isFinite(data45)) {
+                if (!formats24.validate(data45)) {
+                  const err91 = { instancePath: instancePath + "/services/" + i0 + "/copayVisits", schemaPath: "#/properties/services/items/properties/copayVisits/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
                   if (vErrors === null) {
                     vErrors = [err91];
                   } else {
@@ -19165,8 +19194,12 @@ function validate157(data, { instancePath = "", parentData, parentDataProperty, 
                   }
                   errors++;
                 }
-              } else {
-                const err92 = { instancePath: instancePath + "/services/" + i0 + "/maxCoinsurance", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+              }
+            }
+            if (data32.maxCopayDays !== undefined && func3.call(data32, "maxCopayDays")) {
+              let data46 = data32.maxCopayDays;
+              if (!(typeof data46 == "number" && (!(data46 % 1) && !isNaN(data46)) && isFinite(data46))) {
+                const err92 = { instancePath: instancePath + "/services/" + i0 + "/maxCopayDays", schemaPath: "#/properties/services/items/properties/maxCopayDays/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
                 if (vErrors === null) {
                   vErrors = [err92];
                 } else {
@@ -19174,34 +19207,67 @@ function validate157(data, { instancePath = "", parentData, parentDataProperty, 
                 }
                 errors++;
               }
+              if (typeof data46 == "number" && isFinite(data46)) {
+                if (!formats24.validate(data46)) {
+                  const err93 = { instancePath: instancePath + "/services/" + i0 + "/maxCopayDays", schemaPath: "#/properties/services/items/properties/maxCopayDays/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+                  if (vErrors === null) {
+                    vErrors = [err93];
+                  } else {
+                    vErrors.push(err93);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data32.maxCoinsurance !== undefined && func3.call(data32, "maxCoinsurance")) {
+              let data47 = data32.maxCoinsurance;
+              if (typeof data47 == "number" && isFinite(data47)) {
+                if (data47 < 0 || isNaN(data47)) {
+                  const err94 = { instancePath: instancePath + "/services/" + i0 + "/maxCoinsurance", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+                  if (vErrors === null) {
+                    vErrors = [err94];
+                  } else {
+                    vErrors.push(err94);
+                  }
+                  errors++;
+                }
+              } else {
+                const err95 = { instancePath: instancePath + "/services/" + i0 + "/maxCoinsurance", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+                if (vErrors === null) {
+                  vErrors = [err95];
+                } else {
+                  vErrors.push(err95);
+                }
+                errors++;
+              }
             }
             if (data32.isExcludedFromOutOfPocketLimit !== undefined && func3.call(data32, "isExcludedFromOutOfPocketLimit")) {
               if (typeof data32.isExcludedFromOutOfPocketLimit !== "boolean") {
-                const err93 = { instancePath: instancePath + "/services/" + i0 + "/isExcludedFromOutOfPocketLimit", schemaPath: "#/properties/services/items/properties/isExcludedFromOutOfPocketLimit/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+                const err96 = { instancePath: instancePath + "/services/" + i0 + "/isExcludedFromOutOfPocketLimit", schemaPath: "#/properties/services/items/properties/isExcludedFromOutOfPocketLimit/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
                 if (vErrors === null) {
-                  vErrors = [err93];
+                  vErrors = [err96];
                 } else {
-                  vErrors.push(err93);
+                  vErrors.push(err96);
                 }
                 errors++;
               }
             }
           } else {
-            const err94 = { instancePath: instancePath + "/services/" + i0, schemaPath: "#/properties/services/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            const err97 = { instancePath: instancePath + "/services/" + i0, schemaPath: "#/properties/services/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
             if (vErrors === null) {
-              vErrors = [err94];
+              vErrors = [err97];
             } else {
-              vErrors.push(err94);
+              vErrors.push(err97);
             }
             errors++;
           }
         }
       } else {
-        const err95 = { instancePath: instancePath + "/services", schemaPath: "#/properties/services/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err98 = { instancePath: instancePath + "/services", schemaPath: "#/properties/services/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err95];
+          vErrors = [err98];
         } else {
-          vErrors.push(err95);
+          vErrors.push(err98);
         }
         errors++;
       }
@@ -19214,82 +19280,82 @@ function validate157(data, { instancePath = "", parentData, parentDataProperty, 
           let data50 = data49[i1];
           if (data50 && typeof data50 == "object" && !Array.isArray(data50)) {
             if (data50.code === undefined || !func3.call(data50, "code")) {
-              const err96 = { instancePath: instancePath + "/notes/" + i1, schemaPath: "#/$defs/Note/required", keyword: "required", params: { missingProperty: "code" }, message: "must have required property '" + "code" + "'" };
+              const err99 = { instancePath: instancePath + "/notes/" + i1, schemaPath: "#/$defs/Note/required", keyword: "required", params: { missingProperty: "code" }, message: "must have required property '" + "code" + "'" };
               if (vErrors === null) {
-                vErrors = [err96];
+                vErrors = [err99];
               } else {
-                vErrors.push(err96);
+                vErrors.push(err99);
               }
               errors++;
             }
             if (data50.text === undefined || !func3.call(data50, "text")) {
-              const err97 = { instancePath: instancePath + "/notes/" + i1, schemaPath: "#/$defs/Note/required", keyword: "required", params: { missingProperty: "text" }, message: "must have required property '" + "text" + "'" };
+              const err100 = { instancePath: instancePath + "/notes/" + i1, schemaPath: "#/$defs/Note/required", keyword: "required", params: { missingProperty: "text" }, message: "must have required property '" + "text" + "'" };
               if (vErrors === null) {
-                vErrors = [err97];
+                vErrors = [err100];
               } else {
-                vErrors.push(err97);
+                vErrors.push(err100);
               }
               errors++;
             }
             for (const key6 of Object.keys(data50)) {
               if (!(key6 === "code" || key6 === "text")) {
-                const err98 = { instancePath: instancePath + "/notes/" + i1, schemaPath: "#/$defs/Note/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key6, allowed: ["code", "text"] }, message: "must NOT have additional properties" };
+                const err101 = { instancePath: instancePath + "/notes/" + i1, schemaPath: "#/$defs/Note/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key6, allowed: ["code", "text"] }, message: "must NOT have additional properties" };
                 if (vErrors === null) {
-                  vErrors = [err98];
+                  vErrors = [err101];
                 } else {
-                  vErrors.push(err98);
+                  vErrors.push(err101);
                 }
                 errors++;
               }
             }
             if (data50.code !== undefined && func3.call(data50, "code")) {
               if (typeof data50.code !== "string") {
-                const err99 = { instancePath: instancePath + "/notes/" + i1 + "/code", schemaPath: "#/$defs/Note/properties/code/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                const err102 = { instancePath: instancePath + "/notes/" + i1 + "/code", schemaPath: "#/$defs/Note/properties/code/type", keyword: "type", params: { type: "string" }, message: "must be string" };
                 if (vErrors === null) {
-                  vErrors = [err99];
+                  vErrors = [err102];
                 } else {
-                  vErrors.push(err99);
+                  vErrors.push(err102);
                 }
                 errors++;
               }
             }
             if (data50.text !== undefined && func3.call(data50, "text")) {
               if (typeof data50.text !== "string") {
-                const err100 = { instancePath: instancePath + "/notes/" + i1 + "/text", schemaPath: "#/$defs/Note/properties/text/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                const err103 = { instancePath: instancePath + "/notes/" + i1 + "/text", schemaPath: "#/$defs/Note/properties/text/type", keyword: "type", params: { type: "string" }, message: "must be string" };
                 if (vErrors === null) {
-                  vErrors = [err100];
+                  vErrors = [err103];
                 } else {
-                  vErrors.push(err100);
+                  vErrors.push(err103);
                 }
                 errors++;
               }
             }
           } else {
-            const err101 = { instancePath: instancePath + "/notes/" + i1, schemaPath: "#/$defs/Note/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            const err104 = { instancePath: instancePath + "/notes/" + i1, schemaPath: "#/$defs/Note/type", keyword: "type", params: { type: "object" }, message: "must be object" };
             if (vErrors === null) {
-              vErrors = [err101];
+              vErrors = [err104];
             } else {
-              vErrors.push(err101);
+              vErrors.push(err104);
             }
             errors++;
           }
         }
       } else {
-        const err102 = { instancePath: instancePath + "/notes", schemaPath: "#/properties/notes/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err105 = { instancePath: instancePath + "/notes", schemaPath: "#/properties/notes/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err102];
+          vErrors = [err105];
         } else {
-          vErrors.push(err102);
+          vErrors.push(err105);
         }
         errors++;
       }
     }
   } else {
-    const err103 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err106 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err103];
+      vErrors = [err106];
     } else {
-      vErrors.push(err103);
+      vErrors.push(err106);
     }
     errors++;
   }
@@ -19608,12 +19674,9 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
         }
         errors++;
       }
-    }
-    if (data.county !== undefined && func3.call(data, "county")) {
-      let data1 = data.county;
-      if (typeof data1 === "string") {
-        if (data1.length > 5 && func0(data1) > 5) {
-          const err14 = { instancePath: instancePath + "/county", schemaPath: "#/$defs/County/maxLength", keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" };
+      if (typeof data0 == "number" && isFinite(data0)) {
+        if (!formats24.validate(data0)) {
+          const err14 = { instancePath: instancePath + "/planYear", schemaPath: "#/properties/planYear/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
           if (vErrors === null) {
             vErrors = [err14];
           } else {
@@ -19621,8 +19684,13 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
           }
           errors++;
         }
-        if (data1.length < 10 && func0(data1) < 5) {
-          const err15 = { instancePath: instancePath + "/county", schemaPath: "#/$defs/County/minLength", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" };
+      }
+    }
+    if (data.county !== undefined && func3.call(data, "county")) {
+      let data1 = data.county;
+      if (typeof data1 === "string") {
+        if (data1.length > 5 && func0(data1) > 5) {
+          const err15 = { instancePath: instancePath + "/county", schemaPath: "#/$defs/County/maxLength", keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" };
           if (vErrors === null) {
             vErrors = [err15];
           } else {
@@ -19630,8 +19698,8 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
           }
           errors++;
         }
-        if (!pattern29.test(data1)) {
-          const err16 = { instancePath: instancePath + "/county", schemaPath: "#/$defs/County/pattern", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' };
+        if (data1.length < 10 && func0(data1) < 5) {
+          const err16 = { instancePath: instancePath + "/county", schemaPath: "#/$defs/County/minLength", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" };
           if (vErrors === null) {
             vErrors = [err16];
           } else {
@@ -19639,19 +19707,17 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
           }
           errors++;
         }
-      } else {
-        const err17 = { instancePath: instancePath + "/county", schemaPath: "#/$defs/County/type", keyword: "type", params: { type: "string" }, message: "must be string" };
-        if (vErrors === null) {
-          vErrors = [err17];
-        } else {
-          vErrors.push(err17);
+        if (!pattern29.test(data1)) {
+          const err17 = { instancePath: instancePath + "/county", schemaPath: "#/$defs/County/pattern", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' };
+          if (vErrors === null) {
+            vErrors = [err17];
+          } else {
+            vErrors.push(err17);
+          }
+          errors++;
         }
-        errors++;
-      }
-    }
-    if (data.countyName !== undefined && func3.call(data, "countyName")) {
-      if (typeof data.countyName !== "string") {
-        const err18 = { instancePath: instancePath + "/countyName", schemaPath: "#/properties/countyName/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+      } else {
+        const err18 = { instancePath: instancePath + "/county", schemaPath: "#/$defs/County/type", keyword: "type", params: { type: "string" }, message: "must be string" };
         if (vErrors === null) {
           vErrors = [err18];
         } else {
@@ -19660,9 +19726,9 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
     }
-    if (data.state !== undefined && func3.call(data, "state")) {
-      if (typeof data.state !== "string") {
-        const err19 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+    if (data.countyName !== undefined && func3.call(data, "countyName")) {
+      if (typeof data.countyName !== "string") {
+        const err19 = { instancePath: instancePath + "/countyName", schemaPath: "#/properties/countyName/type", keyword: "type", params: { type: "string" }, message: "must be string" };
         if (vErrors === null) {
           vErrors = [err19];
         } else {
@@ -19671,13 +19737,24 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
     }
-    if (data.needsZipCode !== undefined && func3.call(data, "needsZipCode")) {
-      if (typeof data.needsZipCode !== "boolean") {
-        const err20 = { instancePath: instancePath + "/needsZipCode", schemaPath: "#/properties/needsZipCode/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+    if (data.state !== undefined && func3.call(data, "state")) {
+      if (typeof data.state !== "string") {
+        const err20 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/type", keyword: "type", params: { type: "string" }, message: "must be string" };
         if (vErrors === null) {
           vErrors = [err20];
         } else {
           vErrors.push(err20);
+        }
+        errors++;
+      }
+    }
+    if (data.needsZipCode !== undefined && func3.call(data, "needsZipCode")) {
+      if (typeof data.needsZipCode !== "boolean") {
+        const err21 = { instancePath: instancePath + "/needsZipCode", schemaPath: "#/properties/needsZipCode/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err21];
+        } else {
+          vErrors.push(err21);
         }
         errors++;
       }
@@ -19696,16 +19773,7 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
           let data7 = data6[i0];
           if (data7 && typeof data7 == "object" && !Array.isArray(data7)) {
             if (data7.program === undefined || !func3.call(data7, "program")) {
-              const err21 = { instancePath: instancePath + "/people/" + i0, schemaPath: "#/properties/people/items/required", keyword: "required", params: { missingProperty: "program" }, message: "must have required property '" + "program" + "'" };
-              if (vErrors === null) {
-                vErrors = [err21];
-              } else {
-                vErrors.push(err21);
-              }
-              errors++;
-            }
-            if (data7.isQuoted === undefined || !func3.call(data7, "isQuoted")) {
-              const err22 = { instancePath: instancePath + "/people/" + i0, schemaPath: "#/properties/people/items/required", keyword: "required", params: { missingProperty: "isQuoted" }, message: "must have required property '" + "isQuoted" + "'" };
+              const err22 = { instancePath: instancePath + "/people/" + i0, schemaPath: "#/properties/people/items/required", keyword: "required", params: { missingProperty: "program" }, message: "must have required property '" + "program" + "'" };
               if (vErrors === null) {
                 vErrors = [err22];
               } else {
@@ -19713,21 +19781,18 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
               }
               errors++;
             }
+            if (data7.isQuoted === undefined || !func3.call(data7, "isQuoted")) {
+              const err23 = { instancePath: instancePath + "/people/" + i0, schemaPath: "#/properties/people/items/required", keyword: "required", params: { missingProperty: "isQuoted" }, message: "must have required property '" + "isQuoted" + "'" };
+              if (vErrors === null) {
+                vErrors = [err23];
+              } else {
+                vErrors.push(err23);
+              }
+              errors++;
+            }
             for (const key1 of Object.keys(data7)) {
               if (!(key1 === "program" || key1 === "isQuoted")) {
-                const err23 = { instancePath: instancePath + "/people/" + i0, schemaPath: "#/properties/people/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["program", "isQuoted"] }, message: "must NOT have additional properties" };
-                if (vErrors === null) {
-                  vErrors = [err23];
-                } else {
-                  vErrors.push(err23);
-                }
-                errors++;
-              }
-            }
-            if (data7.program !== undefined && func3.call(data7, "program")) {
-              let data8 = data7.program;
-              if (typeof data8 !== "string") {
-                const err24 = { instancePath: instancePath + "/people/" + i0 + "/program", schemaPath: "#/$defs/Program/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                const err24 = { instancePath: instancePath + "/people/" + i0, schemaPath: "#/properties/people/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["program", "isQuoted"] }, message: "must NOT have additional properties" };
                 if (vErrors === null) {
                   vErrors = [err24];
                 } else {
@@ -19735,8 +19800,11 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                 }
                 errors++;
               }
-              if (!(data8 === "none" || data8 === "medicaid" || data8 === "medicaid-or-chip" || data8 === "medicare" || data8 === "state-program")) {
-                const err25 = { instancePath: instancePath + "/people/" + i0 + "/program", schemaPath: "#/$defs/Program/enum", keyword: "enum", params: { allowedValues: schema269.enum }, message: "must be equal to one of the allowed values" };
+            }
+            if (data7.program !== undefined && func3.call(data7, "program")) {
+              let data8 = data7.program;
+              if (typeof data8 !== "string") {
+                const err25 = { instancePath: instancePath + "/people/" + i0 + "/program", schemaPath: "#/$defs/Program/type", keyword: "type", params: { type: "string" }, message: "must be string" };
                 if (vErrors === null) {
                   vErrors = [err25];
                 } else {
@@ -19744,10 +19812,8 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                 }
                 errors++;
               }
-            }
-            if (data7.isQuoted !== undefined && func3.call(data7, "isQuoted")) {
-              if (typeof data7.isQuoted !== "boolean") {
-                const err26 = { instancePath: instancePath + "/people/" + i0 + "/isQuoted", schemaPath: "#/properties/people/items/properties/isQuoted/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+              if (!(data8 === "none" || data8 === "medicaid" || data8 === "medicaid-or-chip" || data8 === "medicare" || data8 === "state-program")) {
+                const err26 = { instancePath: instancePath + "/people/" + i0 + "/program", schemaPath: "#/$defs/Program/enum", keyword: "enum", params: { allowedValues: schema269.enum }, message: "must be equal to one of the allowed values" };
                 if (vErrors === null) {
                   vErrors = [err26];
                 } else {
@@ -19756,33 +19822,44 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                 errors++;
               }
             }
+            if (data7.isQuoted !== undefined && func3.call(data7, "isQuoted")) {
+              if (typeof data7.isQuoted !== "boolean") {
+                const err27 = { instancePath: instancePath + "/people/" + i0 + "/isQuoted", schemaPath: "#/properties/people/items/properties/isQuoted/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+                if (vErrors === null) {
+                  vErrors = [err27];
+                } else {
+                  vErrors.push(err27);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err27 = { instancePath: instancePath + "/people/" + i0, schemaPath: "#/properties/people/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            const err28 = { instancePath: instancePath + "/people/" + i0, schemaPath: "#/properties/people/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
             if (vErrors === null) {
-              vErrors = [err27];
+              vErrors = [err28];
             } else {
-              vErrors.push(err27);
+              vErrors.push(err28);
             }
             errors++;
           }
         }
       } else {
-        const err28 = { instancePath: instancePath + "/people", schemaPath: "#/properties/people/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err29 = { instancePath: instancePath + "/people", schemaPath: "#/properties/people/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err28];
+          vErrors = [err29];
         } else {
-          vErrors.push(err28);
+          vErrors.push(err29);
         }
         errors++;
       }
     }
     if (data.familyTier !== undefined && func3.call(data, "familyTier")) {
       if (typeof data.familyTier !== "string") {
-        const err29 = { instancePath: instancePath + "/familyTier", schemaPath: "#/properties/familyTier/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        const err30 = { instancePath: instancePath + "/familyTier", schemaPath: "#/properties/familyTier/type", keyword: "type", params: { type: "string" }, message: "must be string" };
         if (vErrors === null) {
-          vErrors = [err29];
+          vErrors = [err30];
         } else {
-          vErrors.push(err29);
+          vErrors.push(err30);
         }
         errors++;
       }
@@ -19798,11 +19875,11 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
           }
         }
       } else {
-        const err30 = { instancePath: instancePath + "/items", schemaPath: "#/properties/items/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err31 = { instancePath: instancePath + "/items", schemaPath: "#/properties/items/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err30];
+          vErrors = [err31];
         } else {
-          vErrors.push(err30);
+          vErrors.push(err31);
         }
         errors++;
       }
@@ -19810,13 +19887,24 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
     if (data.total !== undefined && func3.call(data, "total")) {
       let data13 = data.total;
       if (!(typeof data13 == "number" && (!(data13 % 1) && !isNaN(data13)) && isFinite(data13))) {
-        const err31 = { instancePath: instancePath + "/total", schemaPath: "#/properties/total/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        const err32 = { instancePath: instancePath + "/total", schemaPath: "#/properties/total/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
         if (vErrors === null) {
-          vErrors = [err31];
+          vErrors = [err32];
         } else {
-          vErrors.push(err31);
+          vErrors.push(err32);
         }
         errors++;
+      }
+      if (typeof data13 == "number" && isFinite(data13)) {
+        if (!formats24.validate(data13)) {
+          const err33 = { instancePath: instancePath + "/total", schemaPath: "#/properties/total/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+          if (vErrors === null) {
+            vErrors = [err33];
+          } else {
+            vErrors.push(err33);
+          }
+          errors++;
+        }
       }
     }
     if (data.leftOut !== undefined && func3.call(data, "leftOut")) {
@@ -19826,11 +19914,11 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
       const _errs34 = errors;
       if (Array.isArray(data14)) {
         if (data14.length < 101) {
-          const err32 = {};
+          const err34 = {};
           if (vErrors === null) {
-            vErrors = [err32];
+            vErrors = [err34];
           } else {
-            vErrors.push(err32);
+            vErrors.push(err34);
           }
           errors++;
         }
@@ -19852,48 +19940,26 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
             let data15 = data14[i2];
             if (data15 && typeof data15 == "object" && !Array.isArray(data15)) {
               if (data15.objectId === undefined || !func3.call(data15, "objectId")) {
-                const err33 = { instancePath: instancePath + "/leftOut/" + i2, schemaPath: "#/properties/leftOut/else/items/required", keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" };
+                const err35 = { instancePath: instancePath + "/leftOut/" + i2, schemaPath: "#/properties/leftOut/else/items/required", keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" };
                 if (vErrors === null) {
-                  vErrors = [err33];
+                  vErrors = [err35];
                 } else {
-                  vErrors.push(err33);
+                  vErrors.push(err35);
                 }
                 errors++;
               }
               if (data15.reason === undefined || !func3.call(data15, "reason")) {
-                const err34 = { instancePath: instancePath + "/leftOut/" + i2, schemaPath: "#/properties/leftOut/else/items/required", keyword: "required", params: { missingProperty: "reason" }, message: "must have required property '" + "reason" + "'" };
+                const err36 = { instancePath: instancePath + "/leftOut/" + i2, schemaPath: "#/properties/leftOut/else/items/required", keyword: "required", params: { missingProperty: "reason" }, message: "must have required property '" + "reason" + "'" };
                 if (vErrors === null) {
-                  vErrors = [err34];
+                  vErrors = [err36];
                 } else {
-                  vErrors.push(err34);
+                  vErrors.push(err36);
                 }
                 errors++;
               }
               for (const key2 of Object.keys(data15)) {
                 if (!(key2 === "objectId" || key2 === "planName" || key2 === "issuer" || key2 === "reason")) {
-                  const err35 = { instancePath: instancePath + "/leftOut/" + i2, schemaPath: "#/properties/leftOut/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["objectId", "planName", "issuer", "reason"] }, message: "must NOT have additional properties" };
-                  if (vErrors === null) {
-                    vErrors = [err35];
-                  } else {
-                    vErrors.push(err35);
-                  }
-                  errors++;
-                }
-              }
-              if (data15.objectId !== undefined && func3.call(data15, "objectId")) {
-                if (typeof data15.objectId !== "string") {
-                  const err36 = { instancePath: instancePath + "/leftOut/" + i2 + "/objectId", schemaPath: "#/properties/leftOut/else/items/properties/objectId/type", keyword: "type", params: { type: "string" }, message: "must be string" };
-                  if (vErrors === null) {
-                    vErrors = [err36];
-                  } else {
-                    vErrors.push(err36);
-                  }
-                  errors++;
-                }
-              }
-              if (data15.planName !== undefined && func3.call(data15, "planName")) {
-                if (typeof data15.planName !== "string") {
-                  const err37 = { instancePath: instancePath + "/leftOut/" + i2 + "/planName", schemaPath: "#/properties/leftOut/else/items/properties/planName/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                  const err37 = { instancePath: instancePath + "/leftOut/" + i2, schemaPath: "#/properties/leftOut/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["objectId", "planName", "issuer", "reason"] }, message: "must NOT have additional properties" };
                   if (vErrors === null) {
                     vErrors = [err37];
                   } else {
@@ -19902,9 +19968,9 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                   errors++;
                 }
               }
-              if (data15.issuer !== undefined && func3.call(data15, "issuer")) {
-                if (typeof data15.issuer !== "string") {
-                  const err38 = { instancePath: instancePath + "/leftOut/" + i2 + "/issuer", schemaPath: "#/properties/leftOut/else/items/properties/issuer/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+              if (data15.objectId !== undefined && func3.call(data15, "objectId")) {
+                if (typeof data15.objectId !== "string") {
+                  const err38 = { instancePath: instancePath + "/leftOut/" + i2 + "/objectId", schemaPath: "#/properties/leftOut/else/items/properties/objectId/type", keyword: "type", params: { type: "string" }, message: "must be string" };
                   if (vErrors === null) {
                     vErrors = [err38];
                   } else {
@@ -19913,10 +19979,9 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                   errors++;
                 }
               }
-              if (data15.reason !== undefined && func3.call(data15, "reason")) {
-                let data19 = data15.reason;
-                if (typeof data19 !== "string") {
-                  const err39 = { instancePath: instancePath + "/leftOut/" + i2 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+              if (data15.planName !== undefined && func3.call(data15, "planName")) {
+                if (typeof data15.planName !== "string") {
+                  const err39 = { instancePath: instancePath + "/leftOut/" + i2 + "/planName", schemaPath: "#/properties/leftOut/else/items/properties/planName/type", keyword: "type", params: { type: "string" }, message: "must be string" };
                   if (vErrors === null) {
                     vErrors = [err39];
                   } else {
@@ -19924,8 +19989,10 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                   }
                   errors++;
                 }
-                if (!(data19 === "needs-zip-code" || data19 === "unknown-rate" || data19 === "no-family-tier" || data19 === "missing-variant")) {
-                  const err40 = { instancePath: instancePath + "/leftOut/" + i2 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/enum", keyword: "enum", params: { allowedValues: schema300.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" };
+              }
+              if (data15.issuer !== undefined && func3.call(data15, "issuer")) {
+                if (typeof data15.issuer !== "string") {
+                  const err40 = { instancePath: instancePath + "/leftOut/" + i2 + "/issuer", schemaPath: "#/properties/leftOut/else/items/properties/issuer/type", keyword: "type", params: { type: "string" }, message: "must be string" };
                   if (vErrors === null) {
                     vErrors = [err40];
                   } else {
@@ -19934,12 +20001,33 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                   errors++;
                 }
               }
+              if (data15.reason !== undefined && func3.call(data15, "reason")) {
+                let data19 = data15.reason;
+                if (typeof data19 !== "string") {
+                  const err41 = { instancePath: instancePath + "/leftOut/" + i2 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                  if (vErrors === null) {
+                    vErrors = [err41];
+                  } else {
+                    vErrors.push(err41);
+                  }
+                  errors++;
+                }
+                if (!(data19 === "needs-zip-code" || data19 === "unknown-rate" || data19 === "no-family-tier" || data19 === "missing-variant")) {
+                  const err42 = { instancePath: instancePath + "/leftOut/" + i2 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/enum", keyword: "enum", params: { allowedValues: schema300.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" };
+                  if (vErrors === null) {
+                    vErrors = [err42];
+                  } else {
+                    vErrors.push(err42);
+                  }
+                  errors++;
+                }
+              }
             } else {
-              const err41 = { instancePath: instancePath + "/leftOut/" + i2, schemaPath: "#/properties/leftOut/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+              const err43 = { instancePath: instancePath + "/leftOut/" + i2, schemaPath: "#/properties/leftOut/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
               if (vErrors === null) {
-                vErrors = [err41];
+                vErrors = [err43];
               } else {
-                vErrors.push(err41);
+                vErrors.push(err43);
               }
               errors++;
             }
@@ -19949,26 +20037,7 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
         valid8 = _valid0;
       }
       if (!valid8) {
-        const err42 = { instancePath: instancePath + "/leftOut", schemaPath: "#/properties/leftOut/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
-        if (vErrors === null) {
-          vErrors = [err42];
-        } else {
-          vErrors.push(err42);
-        }
-        errors++;
-      }
-      if (Array.isArray(data14)) {
-        if (data14.length > 100) {
-          const err43 = { instancePath: instancePath + "/leftOut", schemaPath: "#/properties/leftOut/maxItems", keyword: "maxItems", params: { limit: 100 }, message: "must NOT have more than 100 items" };
-          if (vErrors === null) {
-            vErrors = [err43];
-          } else {
-            vErrors.push(err43);
-          }
-          errors++;
-        }
-      } else {
-        const err44 = { instancePath: instancePath + "/leftOut", schemaPath: "#/properties/leftOut/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err44 = { instancePath: instancePath + "/leftOut", schemaPath: "#/properties/leftOut/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
         if (vErrors === null) {
           vErrors = [err44];
         } else {
@@ -19976,42 +20045,40 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
         }
         errors++;
       }
-    }
-    if (data.leftOutTotal !== undefined && func3.call(data, "leftOutTotal")) {
-      let data20 = data.leftOutTotal;
-      if (!(typeof data20 == "number" && (!(data20 % 1) && !isNaN(data20)) && isFinite(data20))) {
-        const err45 = { instancePath: instancePath + "/leftOutTotal", schemaPath: "#/properties/leftOutTotal/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+      if (Array.isArray(data14)) {
+        if (data14.length > 100) {
+          const err45 = { instancePath: instancePath + "/leftOut", schemaPath: "#/properties/leftOut/maxItems", keyword: "maxItems", params: { limit: 100 }, message: "must NOT have more than 100 items" };
+          if (vErrors === null) {
+            vErrors = [err45];
+          } else {
+            vErrors.push(err45);
+          }
+          errors++;
+        }
+      } else {
+        const err46 = { instancePath: instancePath + "/leftOut", schemaPath: "#/properties/leftOut/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err45];
+          vErrors = [err46];
         } else {
-          vErrors.push(err45);
+          vErrors.push(err46);
         }
         errors++;
       }
     }
-    if (data.facets !== undefined && func3.call(data, "facets")) {
-      let data21 = data.facets;
-      if (data21 && typeof data21 == "object" && !Array.isArray(data21)) {
-        if (data21.metalLevel === undefined || !func3.call(data21, "metalLevel")) {
-          const err46 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/required", keyword: "required", params: { missingProperty: "metalLevel" }, message: "must have required property '" + "metalLevel" + "'" };
-          if (vErrors === null) {
-            vErrors = [err46];
-          } else {
-            vErrors.push(err46);
-          }
-          errors++;
+    if (data.leftOutTotal !== undefined && func3.call(data, "leftOutTotal")) {
+      let data20 = data.leftOutTotal;
+      if (!(typeof data20 == "number" && (!(data20 % 1) && !isNaN(data20)) && isFinite(data20))) {
+        const err47 = { instancePath: instancePath + "/leftOutTotal", schemaPath: "#/properties/leftOutTotal/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err47];
+        } else {
+          vErrors.push(err47);
         }
-        if (data21.planType === undefined || !func3.call(data21, "planType")) {
-          const err47 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/required", keyword: "required", params: { missingProperty: "planType" }, message: "must have required property '" + "planType" + "'" };
-          if (vErrors === null) {
-            vErrors = [err47];
-          } else {
-            vErrors.push(err47);
-          }
-          errors++;
-        }
-        if (data21.issuer === undefined || !func3.call(data21, "issuer")) {
-          const err48 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/required", keyword: "required", params: { missingProperty: "issuer" }, message: "must have required property '" + "issuer" + "'" };
+        errors++;
+      }
+      if (typeof data20 == "number" && isFinite(data20)) {
+        if (!formats24.validate(data20)) {
+          const err48 = { instancePath: instancePath + "/leftOutTotal", schemaPath: "#/properties/leftOutTotal/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
           if (vErrors === null) {
             vErrors = [err48];
           } else {
@@ -20019,8 +20086,13 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
           }
           errors++;
         }
-        if (data21.features === undefined || !func3.call(data21, "features")) {
-          const err49 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/required", keyword: "required", params: { missingProperty: "features" }, message: "must have required property '" + "features" + "'" };
+      }
+    }
+    if (data.facets !== undefined && func3.call(data, "facets")) {
+      let data21 = data.facets;
+      if (data21 && typeof data21 == "object" && !Array.isArray(data21)) {
+        if (data21.metalLevel === undefined || !func3.call(data21, "metalLevel")) {
+          const err49 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/required", keyword: "required", params: { missingProperty: "metalLevel" }, message: "must have required property '" + "metalLevel" + "'" };
           if (vErrors === null) {
             vErrors = [err49];
           } else {
@@ -20028,13 +20100,40 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
           }
           errors++;
         }
+        if (data21.planType === undefined || !func3.call(data21, "planType")) {
+          const err50 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/required", keyword: "required", params: { missingProperty: "planType" }, message: "must have required property '" + "planType" + "'" };
+          if (vErrors === null) {
+            vErrors = [err50];
+          } else {
+            vErrors.push(err50);
+          }
+          errors++;
+        }
+        if (data21.issuer === undefined || !func3.call(data21, "issuer")) {
+          const err51 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/required", keyword: "required", params: { missingProperty: "issuer" }, message: "must have required property '" + "issuer" + "'" };
+          if (vErrors === null) {
+            vErrors = [err51];
+          } else {
+            vErrors.push(err51);
+          }
+          errors++;
+        }
+        if (data21.features === undefined || !func3.call(data21, "features")) {
+          const err52 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/required", keyword: "required", params: { missingProperty: "features" }, message: "must have required property '" + "features" + "'" };
+          if (vErrors === null) {
+            vErrors = [err52];
+          } else {
+            vErrors.push(err52);
+          }
+          errors++;
+        }
         for (const key3 of Object.keys(data21)) {
           if (!(key3 === "metalLevel" || key3 === "planType" || key3 === "issuer" || key3 === "features")) {
-            const err50 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key3, allowed: ["metalLevel", "planType", "issuer", "features"] }, message: "must NOT have additional properties" };
+            const err53 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key3, allowed: ["metalLevel", "planType", "issuer", "features"] }, message: "must NOT have additional properties" };
             if (vErrors === null) {
-              vErrors = [err50];
+              vErrors = [err53];
             } else {
-              vErrors.push(err50);
+              vErrors.push(err53);
             }
             errors++;
           }
@@ -20046,11 +20145,11 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
           const _errs56 = errors;
           if (Array.isArray(data22)) {
             if (data22.length < 51) {
-              const err51 = {};
+              const err54 = {};
               if (vErrors === null) {
-                vErrors = [err51];
+                vErrors = [err54];
               } else {
-                vErrors.push(err51);
+                vErrors.push(err54);
               }
               errors++;
             }
@@ -20072,41 +20171,41 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                 let data23 = data22[i3];
                 if (data23 && typeof data23 == "object" && !Array.isArray(data23)) {
                   if (data23.value === undefined || !func3.call(data23, "value")) {
-                    const err52 = { instancePath: instancePath + "/facets/metalLevel/" + i3, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" };
+                    const err55 = { instancePath: instancePath + "/facets/metalLevel/" + i3, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" };
                     if (vErrors === null) {
-                      vErrors = [err52];
+                      vErrors = [err55];
                     } else {
-                      vErrors.push(err52);
+                      vErrors.push(err55);
                     }
                     errors++;
                   }
                   if (data23.count === undefined || !func3.call(data23, "count")) {
-                    const err53 = { instancePath: instancePath + "/facets/metalLevel/" + i3, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" };
+                    const err56 = { instancePath: instancePath + "/facets/metalLevel/" + i3, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" };
                     if (vErrors === null) {
-                      vErrors = [err53];
+                      vErrors = [err56];
                     } else {
-                      vErrors.push(err53);
+                      vErrors.push(err56);
                     }
                     errors++;
                   }
                   for (const key4 of Object.keys(data23)) {
                     if (!(key4 === "value" || key4 === "count")) {
-                      const err54 = { instancePath: instancePath + "/facets/metalLevel/" + i3, schemaPath: "#/$defs/FacetValues/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key4, allowed: ["value", "count"] }, message: "must NOT have additional properties" };
+                      const err57 = { instancePath: instancePath + "/facets/metalLevel/" + i3, schemaPath: "#/$defs/FacetValues/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key4, allowed: ["value", "count"] }, message: "must NOT have additional properties" };
                       if (vErrors === null) {
-                        vErrors = [err54];
+                        vErrors = [err57];
                       } else {
-                        vErrors.push(err54);
+                        vErrors.push(err57);
                       }
                       errors++;
                     }
                   }
                   if (data23.value !== undefined && func3.call(data23, "value")) {
                     if (typeof data23.value !== "string") {
-                      const err55 = { instancePath: instancePath + "/facets/metalLevel/" + i3 + "/value", schemaPath: "#/$defs/FacetValues/else/items/properties/value/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                      const err58 = { instancePath: instancePath + "/facets/metalLevel/" + i3 + "/value", schemaPath: "#/$defs/FacetValues/else/items/properties/value/type", keyword: "type", params: { type: "string" }, message: "must be string" };
                       if (vErrors === null) {
-                        vErrors = [err55];
+                        vErrors = [err58];
                       } else {
-                        vErrors.push(err55);
+                        vErrors.push(err58);
                       }
                       errors++;
                     }
@@ -20114,32 +20213,32 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                   if (data23.count !== undefined && func3.call(data23, "count")) {
                     let data25 = data23.count;
                     if (!(typeof data25 == "number" && (!(data25 % 1) && !isNaN(data25)) && isFinite(data25))) {
-                      const err56 = { instancePath: instancePath + "/facets/metalLevel/" + i3 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+                      const err59 = { instancePath: instancePath + "/facets/metalLevel/" + i3 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
                       if (vErrors === null) {
-                        vErrors = [err56];
+                        vErrors = [err59];
                       } else {
-                        vErrors.push(err56);
+                        vErrors.push(err59);
                       }
                       errors++;
                     }
                     if (typeof data25 == "number" && isFinite(data25)) {
                       if (data25 < 1 || isNaN(data25)) {
-                        const err57 = { instancePath: instancePath + "/facets/metalLevel/" + i3 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
+                        const err60 = { instancePath: instancePath + "/facets/metalLevel/" + i3 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
                         if (vErrors === null) {
-                          vErrors = [err57];
+                          vErrors = [err60];
                         } else {
-                          vErrors.push(err57);
+                          vErrors.push(err60);
                         }
                         errors++;
                       }
                     }
                   }
                 } else {
-                  const err58 = { instancePath: instancePath + "/facets/metalLevel/" + i3, schemaPath: "#/$defs/FacetValues/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+                  const err61 = { instancePath: instancePath + "/facets/metalLevel/" + i3, schemaPath: "#/$defs/FacetValues/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
                   if (vErrors === null) {
-                    vErrors = [err58];
+                    vErrors = [err61];
                   } else {
-                    vErrors.push(err58);
+                    vErrors.push(err61);
                   }
                   errors++;
                 }
@@ -20149,30 +20248,30 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
             valid14 = _valid1;
           }
           if (!valid14) {
-            const err59 = { instancePath: instancePath + "/facets/metalLevel", schemaPath: "#/$defs/FacetValues/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+            const err62 = { instancePath: instancePath + "/facets/metalLevel", schemaPath: "#/$defs/FacetValues/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
             if (vErrors === null) {
-              vErrors = [err59];
+              vErrors = [err62];
             } else {
-              vErrors.push(err59);
+              vErrors.push(err62);
             }
             errors++;
           }
           if (Array.isArray(data22)) {
             if (data22.length > 50) {
-              const err60 = { instancePath: instancePath + "/facets/metalLevel", schemaPath: "#/$defs/FacetValues/maxItems", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" };
+              const err63 = { instancePath: instancePath + "/facets/metalLevel", schemaPath: "#/$defs/FacetValues/maxItems", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" };
               if (vErrors === null) {
-                vErrors = [err60];
+                vErrors = [err63];
               } else {
-                vErrors.push(err60);
+                vErrors.push(err63);
               }
               errors++;
             }
           } else {
-            const err61 = { instancePath: instancePath + "/facets/metalLevel", schemaPath: "#/$defs/FacetValues/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+            const err64 = { instancePath: instancePath + "/facets/metalLevel", schemaPath: "#/$defs/FacetValues/type", keyword: "type", params: { type: "array" }, message: "must be array" };
             if (vErrors === null) {
-              vErrors = [err61];
+              vErrors = [err64];
             } else {
-              vErrors.push(err61);
+              vErrors.push(err64);
             }
             errors++;
           }
@@ -20184,11 +20283,11 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
           const _errs69 = errors;
           if (Array.isArray(data26)) {
             if (data26.length < 51) {
-              const err62 = {};
+              const err65 = {};
               if (vErrors === null) {
-                vErrors = [err62];
+                vErrors = [err65];
               } else {
-                vErrors.push(err62);
+                vErrors.push(err65);
               }
               errors++;
             }
@@ -20210,41 +20309,41 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                 let data27 = data26[i4];
                 if (data27 && typeof data27 == "object" && !Array.isArray(data27)) {
                   if (data27.value === undefined || !func3.call(data27, "value")) {
-                    const err63 = { instancePath: instancePath + "/facets/planType/" + i4, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" };
+                    const err66 = { instancePath: instancePath + "/facets/planType/" + i4, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" };
                     if (vErrors === null) {
-                      vErrors = [err63];
+                      vErrors = [err66];
                     } else {
-                      vErrors.push(err63);
+                      vErrors.push(err66);
                     }
                     errors++;
                   }
                   if (data27.count === undefined || !func3.call(data27, "count")) {
-                    const err64 = { instancePath: instancePath + "/facets/planType/" + i4, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" };
+                    const err67 = { instancePath: instancePath + "/facets/planType/" + i4, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" };
                     if (vErrors === null) {
-                      vErrors = [err64];
+                      vErrors = [err67];
                     } else {
-                      vErrors.push(err64);
+                      vErrors.push(err67);
                     }
                     errors++;
                   }
                   for (const key5 of Object.keys(data27)) {
                     if (!(key5 === "value" || key5 === "count")) {
-                      const err65 = { instancePath: instancePath + "/facets/planType/" + i4, schemaPath: "#/$defs/FacetValues/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key5, allowed: ["value", "count"] }, message: "must NOT have additional properties" };
+                      const err68 = { instancePath: instancePath + "/facets/planType/" + i4, schemaPath: "#/$defs/FacetValues/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key5, allowed: ["value", "count"] }, message: "must NOT have additional properties" };
                       if (vErrors === null) {
-                        vErrors = [err65];
+                        vErrors = [err68];
                       } else {
-                        vErrors.push(err65);
+                        vErrors.push(err68);
                       }
                       errors++;
                     }
                   }
                   if (data27.value !== undefined && func3.call(data27, "value")) {
                     if (typeof data27.value !== "string") {
-                      const err66 = { instancePath: instancePath + "/facets/planType/" + i4 + "/value", schemaPath: "#/$defs/FacetValues/else/items/properties/value/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                      const err69 = { instancePath: instancePath + "/facets/planType/" + i4 + "/value", schemaPath: "#/$defs/FacetValues/else/items/properties/value/type", keyword: "type", params: { type: "string" }, message: "must be string" };
                       if (vErrors === null) {
-                        vErrors = [err66];
+                        vErrors = [err69];
                       } else {
-                        vErrors.push(err66);
+                        vErrors.push(err69);
                       }
                       errors++;
                     }
@@ -20252,32 +20351,32 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                   if (data27.count !== undefined && func3.call(data27, "count")) {
                     let data29 = data27.count;
                     if (!(typeof data29 == "number" && (!(data29 % 1) && !isNaN(data29)) && isFinite(data29))) {
-                      const err67 = { instancePath: instancePath + "/facets/planType/" + i4 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+                      const err70 = { instancePath: instancePath + "/facets/planType/" + i4 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
                       if (vErrors === null) {
-                        vErrors = [err67];
+                        vErrors = [err70];
                       } else {
-                        vErrors.push(err67);
+                        vErrors.push(err70);
                       }
                       errors++;
                     }
                     if (typeof data29 == "number" && isFinite(data29)) {
                       if (data29 < 1 || isNaN(data29)) {
-                        const err68 = { instancePath: instancePath + "/facets/planType/" + i4 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
+                        const err71 = { instancePath: instancePath + "/facets/planType/" + i4 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
                         if (vErrors === null) {
-                          vErrors = [err68];
+                          vErrors = [err71];
                         } else {
-                          vErrors.push(err68);
+                          vErrors.push(err71);
                         }
                         errors++;
                       }
                     }
                   }
                 } else {
-                  const err69 = { instancePath: instancePath + "/facets/planType/" + i4, schemaPath: "#/$defs/FacetValues/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+                  const err72 = { instancePath: instancePath + "/facets/planType/" + i4, schemaPath: "#/$defs/FacetValues/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
                   if (vErrors === null) {
-                    vErrors = [err69];
+                    vErrors = [err72];
                   } else {
-                    vErrors.push(err69);
+                    vErrors.push(err72);
                   }
                   errors++;
                 }
@@ -20287,30 +20386,30 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
             valid19 = _valid2;
           }
           if (!valid19) {
-            const err70 = { instancePath: instancePath + "/facets/planType", schemaPath: "#/$defs/FacetValues/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+            const err73 = { instancePath: instancePath + "/facets/planType", schemaPath: "#/$defs/FacetValues/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
             if (vErrors === null) {
-              vErrors = [err70];
+              vErrors = [err73];
             } else {
-              vErrors.push(err70);
+              vErrors.push(err73);
             }
             errors++;
           }
           if (Array.isArray(data26)) {
             if (data26.length > 50) {
-              const err71 = { instancePath: instancePath + "/facets/planType", schemaPath: "#/$defs/FacetValues/maxItems", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" };
+              const err74 = { instancePath: instancePath + "/facets/planType", schemaPath: "#/$defs/FacetValues/maxItems", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" };
               if (vErrors === null) {
-                vErrors = [err71];
+                vErrors = [err74];
               } else {
-                vErrors.push(err71);
+                vErrors.push(err74);
               }
               errors++;
             }
           } else {
-            const err72 = { instancePath: instancePath + "/facets/planType", schemaPath: "#/$defs/FacetValues/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+            const err75 = { instancePath: instancePath + "/facets/planType", schemaPath: "#/$defs/FacetValues/type", keyword: "type", params: { type: "array" }, message: "must be array" };
             if (vErrors === null) {
-              vErrors = [err72];
+              vErrors = [err75];
             } else {
-              vErrors.push(err72);
+              vErrors.push(err75);
             }
             errors++;
           }
@@ -20322,11 +20421,11 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
           const _errs82 = errors;
           if (Array.isArray(data30)) {
             if (data30.length < 51) {
-              const err73 = {};
+              const err76 = {};
               if (vErrors === null) {
-                vErrors = [err73];
+                vErrors = [err76];
               } else {
-                vErrors.push(err73);
+                vErrors.push(err76);
               }
               errors++;
             }
@@ -20348,41 +20447,41 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                 let data31 = data30[i5];
                 if (data31 && typeof data31 == "object" && !Array.isArray(data31)) {
                   if (data31.value === undefined || !func3.call(data31, "value")) {
-                    const err74 = { instancePath: instancePath + "/facets/issuer/" + i5, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" };
+                    const err77 = { instancePath: instancePath + "/facets/issuer/" + i5, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" };
                     if (vErrors === null) {
-                      vErrors = [err74];
+                      vErrors = [err77];
                     } else {
-                      vErrors.push(err74);
+                      vErrors.push(err77);
                     }
                     errors++;
                   }
                   if (data31.count === undefined || !func3.call(data31, "count")) {
-                    const err75 = { instancePath: instancePath + "/facets/issuer/" + i5, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" };
+                    const err78 = { instancePath: instancePath + "/facets/issuer/" + i5, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" };
                     if (vErrors === null) {
-                      vErrors = [err75];
+                      vErrors = [err78];
                     } else {
-                      vErrors.push(err75);
+                      vErrors.push(err78);
                     }
                     errors++;
                   }
                   for (const key6 of Object.keys(data31)) {
                     if (!(key6 === "value" || key6 === "count")) {
-                      const err76 = { instancePath: instancePath + "/facets/issuer/" + i5, schemaPath: "#/$defs/FacetValues/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key6, allowed: ["value", "count"] }, message: "must NOT have additional properties" };
+                      const err79 = { instancePath: instancePath + "/facets/issuer/" + i5, schemaPath: "#/$defs/FacetValues/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key6, allowed: ["value", "count"] }, message: "must NOT have additional properties" };
                       if (vErrors === null) {
-                        vErrors = [err76];
+                        vErrors = [err79];
                       } else {
-                        vErrors.push(err76);
+                        vErrors.push(err79);
                       }
                       errors++;
                     }
                   }
                   if (data31.value !== undefined && func3.call(data31, "value")) {
                     if (typeof data31.value !== "string") {
-                      const err77 = { instancePath: instancePath + "/facets/issuer/" + i5 + "/value", schemaPath: "#/$defs/FacetValues/else/items/properties/value/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                      const err80 = { instancePath: instancePath + "/facets/issuer/" + i5 + "/value", schemaPath: "#/$defs/FacetValues/else/items/properties/value/type", keyword: "type", params: { type: "string" }, message: "must be string" };
                       if (vErrors === null) {
-                        vErrors = [err77];
+                        vErrors = [err80];
                       } else {
-                        vErrors.push(err77);
+                        vErrors.push(err80);
                       }
                       errors++;
                     }
@@ -20390,32 +20489,32 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                   if (data31.count !== undefined && func3.call(data31, "count")) {
                     let data33 = data31.count;
                     if (!(typeof data33 == "number" && (!(data33 % 1) && !isNaN(data33)) && isFinite(data33))) {
-                      const err78 = { instancePath: instancePath + "/facets/issuer/" + i5 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+                      const err81 = { instancePath: instancePath + "/facets/issuer/" + i5 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
                       if (vErrors === null) {
-                        vErrors = [err78];
+                        vErrors = [err81];
                       } else {
-                        vErrors.push(err78);
+                        vErrors.push(err81);
                       }
                       errors++;
                     }
                     if (typeof data33 == "number" && isFinite(data33)) {
                       if (data33 < 1 || isNaN(data33)) {
-                        const err79 = { instancePath: instancePath + "/facets/issuer/" + i5 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
+                        const err82 = { instancePath: instancePath + "/facets/issuer/" + i5 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
                         if (vErrors === null) {
-                          vErrors = [err79];
+                          vErrors = [err82];
                         } else {
-                          vErrors.push(err79);
+                          vErrors.push(err82);
                         }
                         errors++;
                       }
                     }
                   }
                 } else {
-                  const err80 = { instancePath: instancePath + "/facets/issuer/" + i5, schemaPath: "#/$defs/FacetValues/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+                  const err83 = { instancePath: instancePath + "/facets/issuer/" + i5, schemaPath: "#/$defs/FacetValues/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
                   if (vErrors === null) {
-                    vErrors = [err80];
+                    vErrors = [err83];
                   } else {
-                    vErrors.push(err80);
+                    vErrors.push(err83);
                   }
                   errors++;
                 }
@@ -20425,30 +20524,30 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
             valid24 = _valid3;
           }
           if (!valid24) {
-            const err81 = { instancePath: instancePath + "/facets/issuer", schemaPath: "#/$defs/FacetValues/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+            const err84 = { instancePath: instancePath + "/facets/issuer", schemaPath: "#/$defs/FacetValues/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
             if (vErrors === null) {
-              vErrors = [err81];
+              vErrors = [err84];
             } else {
-              vErrors.push(err81);
+              vErrors.push(err84);
             }
             errors++;
           }
           if (Array.isArray(data30)) {
             if (data30.length > 50) {
-              const err82 = { instancePath: instancePath + "/facets/issuer", schemaPath: "#/$defs/FacetValues/maxItems", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" };
+              const err85 = { instancePath: instancePath + "/facets/issuer", schemaPath: "#/$defs/FacetValues/maxItems", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" };
               if (vErrors === null) {
-                vErrors = [err82];
+                vErrors = [err85];
               } else {
-                vErrors.push(err82);
+                vErrors.push(err85);
               }
               errors++;
             }
           } else {
-            const err83 = { instancePath: instancePath + "/facets/issuer", schemaPath: "#/$defs/FacetValues/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+            const err86 = { instancePath: instancePath + "/facets/issuer", schemaPath: "#/$defs/FacetValues/type", keyword: "type", params: { type: "array" }, message: "must be array" };
             if (vErrors === null) {
-              vErrors = [err83];
+              vErrors = [err86];
             } else {
-              vErrors.push(err83);
+              vErrors.push(err86);
             }
             errors++;
           }
@@ -20460,11 +20559,11 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
           const _errs95 = errors;
           if (Array.isArray(data34)) {
             if (data34.length < 51) {
-              const err84 = {};
+              const err87 = {};
               if (vErrors === null) {
-                vErrors = [err84];
+                vErrors = [err87];
               } else {
-                vErrors.push(err84);
+                vErrors.push(err87);
               }
               errors++;
             }
@@ -20486,41 +20585,41 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                 let data35 = data34[i6];
                 if (data35 && typeof data35 == "object" && !Array.isArray(data35)) {
                   if (data35.value === undefined || !func3.call(data35, "value")) {
-                    const err85 = { instancePath: instancePath + "/facets/features/" + i6, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" };
+                    const err88 = { instancePath: instancePath + "/facets/features/" + i6, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" };
                     if (vErrors === null) {
-                      vErrors = [err85];
+                      vErrors = [err88];
                     } else {
-                      vErrors.push(err85);
+                      vErrors.push(err88);
                     }
                     errors++;
                   }
                   if (data35.count === undefined || !func3.call(data35, "count")) {
-                    const err86 = { instancePath: instancePath + "/facets/features/" + i6, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" };
+                    const err89 = { instancePath: instancePath + "/facets/features/" + i6, schemaPath: "#/$defs/FacetValues/else/items/required", keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" };
                     if (vErrors === null) {
-                      vErrors = [err86];
+                      vErrors = [err89];
                     } else {
-                      vErrors.push(err86);
+                      vErrors.push(err89);
                     }
                     errors++;
                   }
                   for (const key7 of Object.keys(data35)) {
                     if (!(key7 === "value" || key7 === "count")) {
-                      const err87 = { instancePath: instancePath + "/facets/features/" + i6, schemaPath: "#/$defs/FacetValues/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key7, allowed: ["value", "count"] }, message: "must NOT have additional properties" };
+                      const err90 = { instancePath: instancePath + "/facets/features/" + i6, schemaPath: "#/$defs/FacetValues/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key7, allowed: ["value", "count"] }, message: "must NOT have additional properties" };
                       if (vErrors === null) {
-                        vErrors = [err87];
+                        vErrors = [err90];
                       } else {
-                        vErrors.push(err87);
+                        vErrors.push(err90);
                       }
                       errors++;
                     }
                   }
                   if (data35.value !== undefined && func3.call(data35, "value")) {
                     if (typeof data35.value !== "string") {
-                      const err88 = { instancePath: instancePath + "/facets/features/" + i6 + "/value", schemaPath: "#/$defs/FacetValues/else/items/properties/value/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                      const err91 = { instancePath: instancePath + "/facets/features/" + i6 + "/value", schemaPath: "#/$defs/FacetValues/else/items/properties/value/type", keyword: "type", params: { type: "string" }, message: "must be string" };
                       if (vErrors === null) {
-                        vErrors = [err88];
+                        vErrors = [err91];
                       } else {
-                        vErrors.push(err88);
+                        vErrors.push(err91);
                       }
                       errors++;
                     }
@@ -20528,32 +20627,32 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                   if (data35.count !== undefined && func3.call(data35, "count")) {
                     let data37 = data35.count;
                     if (!(typeof data37 == "number" && (!(data37 % 1) && !isNaN(data37)) && isFinite(data37))) {
-                      const err89 = { instancePath: instancePath + "/facets/features/" + i6 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+                      const err92 = { instancePath: instancePath + "/facets/features/" + i6 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
                       if (vErrors === null) {
-                        vErrors = [err89];
+                        vErrors = [err92];
                       } else {
-                        vErrors.push(err89);
+                        vErrors.push(err92);
                       }
                       errors++;
                     }
                     if (typeof data37 == "number" && isFinite(data37)) {
                       if (data37 < 1 || isNaN(data37)) {
-                        const err90 = { instancePath: instancePath + "/facets/features/" + i6 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
+                        const err93 = { instancePath: instancePath + "/facets/features/" + i6 + "/count", schemaPath: "#/$defs/FacetValues/else/items/properties/count/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
                         if (vErrors === null) {
-                          vErrors = [err90];
+                          vErrors = [err93];
                         } else {
-                          vErrors.push(err90);
+                          vErrors.push(err93);
                         }
                         errors++;
                       }
                     }
                   }
                 } else {
-                  const err91 = { instancePath: instancePath + "/facets/features/" + i6, schemaPath: "#/$defs/FacetValues/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+                  const err94 = { instancePath: instancePath + "/facets/features/" + i6, schemaPath: "#/$defs/FacetValues/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
                   if (vErrors === null) {
-                    vErrors = [err91];
+                    vErrors = [err94];
                   } else {
-                    vErrors.push(err91);
+                    vErrors.push(err94);
                   }
                   errors++;
                 }
@@ -20563,40 +20662,40 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
             valid29 = _valid4;
           }
           if (!valid29) {
-            const err92 = { instancePath: instancePath + "/facets/features", schemaPath: "#/$defs/FacetValues/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+            const err95 = { instancePath: instancePath + "/facets/features", schemaPath: "#/$defs/FacetValues/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
             if (vErrors === null) {
-              vErrors = [err92];
+              vErrors = [err95];
             } else {
-              vErrors.push(err92);
+              vErrors.push(err95);
             }
             errors++;
           }
           if (Array.isArray(data34)) {
             if (data34.length > 50) {
-              const err93 = { instancePath: instancePath + "/facets/features", schemaPath: "#/$defs/FacetValues/maxItems", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" };
+              const err96 = { instancePath: instancePath + "/facets/features", schemaPath: "#/$defs/FacetValues/maxItems", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" };
               if (vErrors === null) {
-                vErrors = [err93];
+                vErrors = [err96];
               } else {
-                vErrors.push(err93);
+                vErrors.push(err96);
               }
               errors++;
             }
           } else {
-            const err94 = { instancePath: instancePath + "/facets/features", schemaPath: "#/$defs/FacetValues/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+            const err97 = { instancePath: instancePath + "/facets/features", schemaPath: "#/$defs/FacetValues/type", keyword: "type", params: { type: "array" }, message: "must be array" };
             if (vErrors === null) {
-              vErrors = [err94];
+              vErrors = [err97];
             } else {
-              vErrors.push(err94);
+              vErrors.push(err97);
             }
             errors++;
           }
         }
       } else {
-        const err95 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+        const err98 = { instancePath: instancePath + "/facets", schemaPath: "#/properties/facets/type", keyword: "type", params: { type: "object" }, message: "must be object" };
         if (vErrors === null) {
-          vErrors = [err95];
+          vErrors = [err98];
         } else {
-          vErrors.push(err95);
+          vErrors.push(err98);
         }
         errors++;
       }
@@ -20609,61 +20708,61 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
           let data39 = data38[i7];
           if (data39 && typeof data39 == "object" && !Array.isArray(data39)) {
             if (data39.name === undefined || !func3.call(data39, "name")) {
-              const err96 = { instancePath: instancePath + "/careYears/" + i7, schemaPath: "#/properties/careYears/items/required", keyword: "required", params: { missingProperty: "name" }, message: "must have required property '" + "name" + "'" };
+              const err99 = { instancePath: instancePath + "/careYears/" + i7, schemaPath: "#/properties/careYears/items/required", keyword: "required", params: { missingProperty: "name" }, message: "must have required property '" + "name" + "'" };
               if (vErrors === null) {
-                vErrors = [err96];
+                vErrors = [err99];
               } else {
-                vErrors.push(err96);
+                vErrors.push(err99);
               }
               errors++;
             }
             if (data39.label === undefined || !func3.call(data39, "label")) {
-              const err97 = { instancePath: instancePath + "/careYears/" + i7, schemaPath: "#/properties/careYears/items/required", keyword: "required", params: { missingProperty: "label" }, message: "must have required property '" + "label" + "'" };
+              const err100 = { instancePath: instancePath + "/careYears/" + i7, schemaPath: "#/properties/careYears/items/required", keyword: "required", params: { missingProperty: "label" }, message: "must have required property '" + "label" + "'" };
               if (vErrors === null) {
-                vErrors = [err97];
+                vErrors = [err100];
               } else {
-                vErrors.push(err97);
+                vErrors.push(err100);
               }
               errors++;
             }
             if (data39.care === undefined || !func3.call(data39, "care")) {
-              const err98 = { instancePath: instancePath + "/careYears/" + i7, schemaPath: "#/properties/careYears/items/required", keyword: "required", params: { missingProperty: "care" }, message: "must have required property '" + "care" + "'" };
+              const err101 = { instancePath: instancePath + "/careYears/" + i7, schemaPath: "#/properties/careYears/items/required", keyword: "required", params: { missingProperty: "care" }, message: "must have required property '" + "care" + "'" };
               if (vErrors === null) {
-                vErrors = [err98];
+                vErrors = [err101];
               } else {
-                vErrors.push(err98);
+                vErrors.push(err101);
               }
               errors++;
             }
             for (const key8 of Object.keys(data39)) {
               if (!(key8 === "name" || key8 === "label" || key8 === "care")) {
-                const err99 = { instancePath: instancePath + "/careYears/" + i7, schemaPath: "#/properties/careYears/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key8, allowed: ["name", "label", "care"] }, message: "must NOT have additional properties" };
+                const err102 = { instancePath: instancePath + "/careYears/" + i7, schemaPath: "#/properties/careYears/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key8, allowed: ["name", "label", "care"] }, message: "must NOT have additional properties" };
                 if (vErrors === null) {
-                  vErrors = [err99];
+                  vErrors = [err102];
                 } else {
-                  vErrors.push(err99);
+                  vErrors.push(err102);
                 }
                 errors++;
               }
             }
             if (data39.name !== undefined && func3.call(data39, "name")) {
               if (typeof data39.name !== "string") {
-                const err100 = { instancePath: instancePath + "/careYears/" + i7 + "/name", schemaPath: "#/properties/careYears/items/properties/name/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                const err103 = { instancePath: instancePath + "/careYears/" + i7 + "/name", schemaPath: "#/properties/careYears/items/properties/name/type", keyword: "type", params: { type: "string" }, message: "must be string" };
                 if (vErrors === null) {
-                  vErrors = [err100];
+                  vErrors = [err103];
                 } else {
-                  vErrors.push(err100);
+                  vErrors.push(err103);
                 }
                 errors++;
               }
             }
             if (data39.label !== undefined && func3.call(data39, "label")) {
               if (typeof data39.label !== "string") {
-                const err101 = { instancePath: instancePath + "/careYears/" + i7 + "/label", schemaPath: "#/properties/careYears/items/properties/label/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                const err104 = { instancePath: instancePath + "/careYears/" + i7 + "/label", schemaPath: "#/properties/careYears/items/properties/label/type", keyword: "type", params: { type: "string" }, message: "must be string" };
                 if (vErrors === null) {
-                  vErrors = [err101];
+                  vErrors = [err104];
                 } else {
-                  vErrors.push(err101);
+                  vErrors.push(err104);
                 }
                 errors++;
               }
@@ -20679,31 +20778,31 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                   }
                 }
               } else {
-                const err102 = { instancePath: instancePath + "/careYears/" + i7 + "/care", schemaPath: "#/properties/careYears/items/properties/care/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+                const err105 = { instancePath: instancePath + "/careYears/" + i7 + "/care", schemaPath: "#/properties/careYears/items/properties/care/type", keyword: "type", params: { type: "array" }, message: "must be array" };
                 if (vErrors === null) {
-                  vErrors = [err102];
+                  vErrors = [err105];
                 } else {
-                  vErrors.push(err102);
+                  vErrors.push(err105);
                 }
                 errors++;
               }
             }
           } else {
-            const err103 = { instancePath: instancePath + "/careYears/" + i7, schemaPath: "#/properties/careYears/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            const err106 = { instancePath: instancePath + "/careYears/" + i7, schemaPath: "#/properties/careYears/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
             if (vErrors === null) {
-              vErrors = [err103];
+              vErrors = [err106];
             } else {
-              vErrors.push(err103);
+              vErrors.push(err106);
             }
             errors++;
           }
         }
       } else {
-        const err104 = { instancePath: instancePath + "/careYears", schemaPath: "#/properties/careYears/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err107 = { instancePath: instancePath + "/careYears", schemaPath: "#/properties/careYears/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err104];
+          vErrors = [err107];
         } else {
-          vErrors.push(err104);
+          vErrors.push(err107);
         }
         errors++;
       }
@@ -20716,79 +20815,46 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
           let data45 = data44[i9];
           if (data45 && typeof data45 == "object" && !Array.isArray(data45)) {
             if (data45.service === undefined || !func3.call(data45, "service")) {
-              const err105 = { instancePath: instancePath + "/defaultPrices/" + i9, schemaPath: "#/properties/defaultPrices/items/required", keyword: "required", params: { missingProperty: "service" }, message: "must have required property '" + "service" + "'" };
+              const err108 = { instancePath: instancePath + "/defaultPrices/" + i9, schemaPath: "#/properties/defaultPrices/items/required", keyword: "required", params: { missingProperty: "service" }, message: "must have required property '" + "service" + "'" };
               if (vErrors === null) {
-                vErrors = [err105];
+                vErrors = [err108];
               } else {
-                vErrors.push(err105);
+                vErrors.push(err108);
               }
               errors++;
             }
             if (data45.name === undefined || !func3.call(data45, "name")) {
-              const err106 = { instancePath: instancePath + "/defaultPrices/" + i9, schemaPath: "#/properties/defaultPrices/items/required", keyword: "required", params: { missingProperty: "name" }, message: "must have required property '" + "name" + "'" };
+              const err109 = { instancePath: instancePath + "/defaultPrices/" + i9, schemaPath: "#/properties/defaultPrices/items/required", keyword: "required", params: { missingProperty: "name" }, message: "must have required property '" + "name" + "'" };
               if (vErrors === null) {
-                vErrors = [err106];
+                vErrors = [err109];
               } else {
-                vErrors.push(err106);
+                vErrors.push(err109);
               }
               errors++;
             }
             if (data45.price === undefined || !func3.call(data45, "price")) {
-              const err107 = { instancePath: instancePath + "/defaultPrices/" + i9, schemaPath: "#/properties/defaultPrices/items/required", keyword: "required", params: { missingProperty: "price" }, message: "must have required property '" + "price" + "'" };
+              const err110 = { instancePath: instancePath + "/defaultPrices/" + i9, schemaPath: "#/properties/defaultPrices/items/required", keyword: "required", params: { missingProperty: "price" }, message: "must have required property '" + "price" + "'" };
               if (vErrors === null) {
-                vErrors = [err107];
+                vErrors = [err110];
               } else {
-                vErrors.push(err107);
+                vErrors.push(err110);
               }
               errors++;
             }
             for (const key9 of Object.keys(data45)) {
               if (!(key9 === "service" || key9 === "name" || key9 === "price")) {
-                const err108 = { instancePath: instancePath + "/defaultPrices/" + i9, schemaPath: "#/properties/defaultPrices/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key9, allowed: ["service", "name", "price"] }, message: "must NOT have additional properties" };
+                const err111 = { instancePath: instancePath + "/defaultPrices/" + i9, schemaPath: "#/properties/defaultPrices/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key9, allowed: ["service", "name", "price"] }, message: "must NOT have additional properties" };
                 if (vErrors === null) {
-                  vErrors = [err108];
+                  vErrors = [err111];
                 } else {
-                  vErrors.push(err108);
+                  vErrors.push(err111);
                 }
                 errors++;
               }
             }
             if (data45.service !== undefined && func3.call(data45, "service")) {
               if (typeof data45.service !== "string") {
-                const err109 = { instancePath: instancePath + "/defaultPrices/" + i9 + "/service", schemaPath: "#/properties/defaultPrices/items/properties/service/type", keyword: "type", params: { type: "string" }, message: "must be string" };
-                if (vErrors === null) {
-                  vErrors = [err109];
-                } else {
-                  vErrors.push(err109);
-                }
-                errors++;
-              }
-            }
-            if (data45.name !== undefined && func3.call(data45, "name")) {
-              if (typeof data45.name !== "string") {
-                const err110 = { instancePath: instancePath + "/defaultPrices/" + i9 + "/name", schemaPath: "#/properties/defaultPrices/items/properties/name/type", keyword: "type", params: { type: "string" }, message: "must be string" };
-                if (vErrors === null) {
-                  vErrors = [err110];
-                } else {
-                  vErrors.push(err110);
-                }
-                errors++;
-              }
-            }
-            if (data45.price !== undefined && func3.call(data45, "price")) {
-              let data48 = data45.price;
-              if (typeof data48 == "number" && isFinite(data48)) {
-                if (data48 < 0 || isNaN(data48)) {
-                  const err111 = { instancePath: instancePath + "/defaultPrices/" + i9 + "/price", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
-                  if (vErrors === null) {
-                    vErrors = [err111];
-                  } else {
-                    vErrors.push(err111);
-                  }
-                  errors++;
-                }
-              } else {
-                const err112 = { instancePath: instancePath + "/defaultPrices/" + i9 + "/price", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+                const err112 = { instancePath: instancePath + "/defaultPrices/" + i9 + "/service", schemaPath: "#/properties/defaultPrices/items/properties/service/type", keyword: "type", params: { type: "string" }, message: "must be string" };
                 if (vErrors === null) {
                   vErrors = [err112];
                 } else {
@@ -20797,22 +20863,55 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                 errors++;
               }
             }
+            if (data45.name !== undefined && func3.call(data45, "name")) {
+              if (typeof data45.name !== "string") {
+                const err113 = { instancePath: instancePath + "/defaultPrices/" + i9 + "/name", schemaPath: "#/properties/defaultPrices/items/properties/name/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err113];
+                } else {
+                  vErrors.push(err113);
+                }
+                errors++;
+              }
+            }
+            if (data45.price !== undefined && func3.call(data45, "price")) {
+              let data48 = data45.price;
+              if (typeof data48 == "number" && isFinite(data48)) {
+                if (data48 < 0 || isNaN(data48)) {
+                  const err114 = { instancePath: instancePath + "/defaultPrices/" + i9 + "/price", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+                  if (vErrors === null) {
+                    vErrors = [err114];
+                  } else {
+                    vErrors.push(err114);
+                  }
+                  errors++;
+                }
+              } else {
+                const err115 = { instancePath: instancePath + "/defaultPrices/" + i9 + "/price", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+                if (vErrors === null) {
+                  vErrors = [err115];
+                } else {
+                  vErrors.push(err115);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err113 = { instancePath: instancePath + "/defaultPrices/" + i9, schemaPath: "#/properties/defaultPrices/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            const err116 = { instancePath: instancePath + "/defaultPrices/" + i9, schemaPath: "#/properties/defaultPrices/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
             if (vErrors === null) {
-              vErrors = [err113];
+              vErrors = [err116];
             } else {
-              vErrors.push(err113);
+              vErrors.push(err116);
             }
             errors++;
           }
         }
       } else {
-        const err114 = { instancePath: instancePath + "/defaultPrices", schemaPath: "#/properties/defaultPrices/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err117 = { instancePath: instancePath + "/defaultPrices", schemaPath: "#/properties/defaultPrices/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err114];
+          vErrors = [err117];
         } else {
-          vErrors.push(err114);
+          vErrors.push(err117);
         }
         errors++;
       }
@@ -20825,93 +20924,93 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
           let data50 = data49[i10];
           if (data50 && typeof data50 == "object" && !Array.isArray(data50)) {
             if (data50.code === undefined || !func3.call(data50, "code")) {
-              const err115 = { instancePath: instancePath + "/assumptions/" + i10, schemaPath: "#/$defs/Note/required", keyword: "required", params: { missingProperty: "code" }, message: "must have required property '" + "code" + "'" };
+              const err118 = { instancePath: instancePath + "/assumptions/" + i10, schemaPath: "#/$defs/Note/required", keyword: "required", params: { missingProperty: "code" }, message: "must have required property '" + "code" + "'" };
               if (vErrors === null) {
-                vErrors = [err115];
+                vErrors = [err118];
               } else {
-                vErrors.push(err115);
+                vErrors.push(err118);
               }
               errors++;
             }
             if (data50.text === undefined || !func3.call(data50, "text")) {
-              const err116 = { instancePath: instancePath + "/assumptions/" + i10, schemaPath: "#/$defs/Note/required", keyword: "required", params: { missingProperty: "text" }, message: "must have required property '" + "text" + "'" };
+              const err119 = { instancePath: instancePath + "/assumptions/" + i10, schemaPath: "#/$defs/Note/required", keyword: "required", params: { missingProperty: "text" }, message: "must have required property '" + "text" + "'" };
               if (vErrors === null) {
-                vErrors = [err116];
+                vErrors = [err119];
               } else {
-                vErrors.push(err116);
+                vErrors.push(err119);
               }
               errors++;
             }
             for (const key10 of Object.keys(data50)) {
               if (!(key10 === "code" || key10 === "text")) {
-                const err117 = { instancePath: instancePath + "/assumptions/" + i10, schemaPath: "#/$defs/Note/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key10, allowed: ["code", "text"] }, message: "must NOT have additional properties" };
+                const err120 = { instancePath: instancePath + "/assumptions/" + i10, schemaPath: "#/$defs/Note/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key10, allowed: ["code", "text"] }, message: "must NOT have additional properties" };
                 if (vErrors === null) {
-                  vErrors = [err117];
+                  vErrors = [err120];
                 } else {
-                  vErrors.push(err117);
+                  vErrors.push(err120);
                 }
                 errors++;
               }
             }
             if (data50.code !== undefined && func3.call(data50, "code")) {
               if (typeof data50.code !== "string") {
-                const err118 = { instancePath: instancePath + "/assumptions/" + i10 + "/code", schemaPath: "#/$defs/Note/properties/code/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                const err121 = { instancePath: instancePath + "/assumptions/" + i10 + "/code", schemaPath: "#/$defs/Note/properties/code/type", keyword: "type", params: { type: "string" }, message: "must be string" };
                 if (vErrors === null) {
-                  vErrors = [err118];
+                  vErrors = [err121];
                 } else {
-                  vErrors.push(err118);
+                  vErrors.push(err121);
                 }
                 errors++;
               }
             }
             if (data50.text !== undefined && func3.call(data50, "text")) {
               if (typeof data50.text !== "string") {
-                const err119 = { instancePath: instancePath + "/assumptions/" + i10 + "/text", schemaPath: "#/$defs/Note/properties/text/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                const err122 = { instancePath: instancePath + "/assumptions/" + i10 + "/text", schemaPath: "#/$defs/Note/properties/text/type", keyword: "type", params: { type: "string" }, message: "must be string" };
                 if (vErrors === null) {
-                  vErrors = [err119];
+                  vErrors = [err122];
                 } else {
-                  vErrors.push(err119);
+                  vErrors.push(err122);
                 }
                 errors++;
               }
             }
           } else {
-            const err120 = { instancePath: instancePath + "/assumptions/" + i10, schemaPath: "#/$defs/Note/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            const err123 = { instancePath: instancePath + "/assumptions/" + i10, schemaPath: "#/$defs/Note/type", keyword: "type", params: { type: "object" }, message: "must be object" };
             if (vErrors === null) {
-              vErrors = [err120];
+              vErrors = [err123];
             } else {
-              vErrors.push(err120);
+              vErrors.push(err123);
             }
             errors++;
           }
         }
       } else {
-        const err121 = { instancePath: instancePath + "/assumptions", schemaPath: "#/properties/assumptions/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err124 = { instancePath: instancePath + "/assumptions", schemaPath: "#/properties/assumptions/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err121];
+          vErrors = [err124];
         } else {
-          vErrors.push(err121);
+          vErrors.push(err124);
         }
         errors++;
       }
     }
     if (data.disclaimer !== undefined && func3.call(data, "disclaimer")) {
       if (typeof data.disclaimer !== "string") {
-        const err122 = { instancePath: instancePath + "/disclaimer", schemaPath: "#/properties/disclaimer/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        const err125 = { instancePath: instancePath + "/disclaimer", schemaPath: "#/properties/disclaimer/type", keyword: "type", params: { type: "string" }, message: "must be string" };
         if (vErrors === null) {
-          vErrors = [err122];
+          vErrors = [err125];
         } else {
-          vErrors.push(err122);
+          vErrors.push(err125);
         }
         errors++;
       }
     }
   } else {
-    const err123 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err126 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err123];
+      vErrors = [err126];
     } else {
-      vErrors.push(err123);
+      vErrors.push(err126);
     }
     errors++;
   }
