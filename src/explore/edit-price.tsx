@@ -31,11 +31,12 @@ export function EditPrice(given: {
   const save = async (form: HTMLFormElement) => {
     const data = new FormData(form);
     const price = parsePrice(`${data.get('price')}`);
-    if (price === undefined) return setMessage('Write $25, 30%, $5 and 50%, Free or Not covered.');
+    if (price === undefined) return setMessage('Enter $25, 30%, $5 and 50%, No charge or Not covered.');
     const isFirst = data.has('first');
     const wasFirst = seen.deductibleApplies === 'first';
     const deductibleApplies = isFirst ? 'first' : wasFirst ? 'no' : seen.deductibleApplies;
-    const wanted = { ...price, ...(price.covered && deductibleApplies && { deductibleApplies }) };
+    // What the text says about the deductible wins over the checkbox.
+    const wanted = { ...(price.covered && deductibleApplies && { deductibleApplies }), ...price };
     setSaving(true);
     try {
       const present = await change(plan.objectId, others ?? seen, wanted);

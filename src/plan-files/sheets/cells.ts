@@ -1,9 +1,8 @@
+import { readNumber, saysNothing, writeNumber } from '../../plan/written-values.ts';
 import type { components } from '../../routes/generated/types.ts';
 import { american, exact, type Notation } from './notation.ts';
 
-/** Whether a cell states that a value does not apply. */
-export const saysNothing = (text: string): boolean =>
-  /^(?:|(?:per (?:person|group) )?not applicable|n\/?a|none|[-\u2013\u2014])$/i.test(text);
+export { readNumber, saysNothing, writeNumber };
 
 /** Takes any text. */
 export const readText = (text: string): string => text;
@@ -21,7 +20,7 @@ export function readWhole(text: string): number | undefined {
 
 /** Reads `2026`, also as a spreadsheet may write it: `2,026`, `2026.0` or `2.026E+03`. */
 export function readYear(text: string): number | undefined {
-  const year = Number(text.replace(/^(\d)[,.\s](\d{3})$/, '$1$2').replace(/,00?$/, ''));
+  const year = readNumber(text.replace(/^(\d)[,.\s](\d{3})$/, '$1$2')) ?? 0;
   return Number.isInteger(year) && year >= 1_000 && year < 10_000 ? year : undefined;
 }
 
@@ -45,34 +44,6 @@ export function readCovered(text: string): boolean | undefined {
   if (/^(?:yes|y|x|true|covered)$/i.test(text)) return true;
   return /^(?:no|n|false|not covered)$/i.test(text) ? false : undefined;
 }
-
-/** Spaces and apostrophes that separate thousands: `1 000`. */
-const gaps = /(?<=\d)[ \u00A0\u2009\u202F'\u2019](?=\d{3}(?!\d))/g;
-
-/**
- * Reads a number as people and spreadsheets write it: `1250`, `1,250.00`, `1.250,00`, `0,25`. `1,250` and `1.250` follow
- * the notation. Returns undefined for a text that is no number, or could be either of two.
- */
-export function readNumber(text: string, { thousands }: Notation = american): number | undefined {
-  const number = text.replaceAll(gaps, '');
-  if (/^\d+(?:\.\d+)?(?:e[+-]?\d+)?$/i.test(number) && (thousands === 'nothing' || !isEither(number)))
-    return Number(number);
-  if (isEither(number)) {
-    return thousands !== undefined && number.includes(thousands)
-      ? Number(number.replace(thousands, ''))
-      : undefined;
-  }
-  if (/^[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$/.test(number)) return Number(number.replaceAll(',', ''));
-  if (/^[1-9]\d{0,2}(?:\.\d{3})+(?:,\d+)?$/.test(number))
-    return Number(number.replaceAll('.', '').replace(',', '.'));
-  return /^\d+,\d+$/.test(number) ? Number(number.replace(',', '.')) : undefined;
-}
-
-/** Whether the sign before the last three digits could separate thousands or decimals. */
-export const isEither = (number: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(number);
-
-/** Writes a number so that `readNumber` reads it: not `1.250`, but `1.2500`. */
-export const writeNumber = (number: number): string => String(number).replace(/\.\d{3}$/, '$&0');
 
 /** Reads an amount of dollars, perhaps with whom it is for: `$2,000`, `$12000 per group`. */
 export function readAmount(text: string, notation?: Notation): number | undefined {

@@ -1,7 +1,7 @@
+import { isEither, type NumberNotation } from '../../plan/written-values.ts';
+
 /** How a file writes numbers and days that can be read in two ways. */
-export interface Notation {
-  /** What separates thousands in `1?250`; undefined if the file has both decimal signs. */
-  readonly thousands: ',' | '.' | 'nothing' | undefined;
+export interface Notation extends NumberNotation {
   /** Whether `1/4/2026` is in April or in January; undefined if the file has both orders. */
   readonly order: 'day first' | 'month first' | undefined;
 }
@@ -31,16 +31,16 @@ export class NotationFinder {
       const isRepeated = signs.length > 1 && new Set(signs).size === 1;
       // Only one sign before three digits may be either.
       if (isRepeated) this.#decimals.add(last === ',' ? '.' : ',');
-      else if (signs.length > 1 || !/^[1-9]\d{0,2}[.,]\d{3}$/.test(number)) this.#decimals.add(last);
+      else if (signs.length > 1 || !isEither(number)) this.#decimals.add(last);
     }
   }
 
   find(): Notation {
     const [decimal, isMixed] = this.#decimals;
-    const [order = 'month first', isEither] = this.#orders;
+    const [order = 'month first', otherOrder] = this.#orders;
     return {
       thousands: isMixed !== undefined ? undefined : decimal === ',' ? '.' : ',',
-      order: isEither === undefined ? order : undefined,
+      order: otherOrder === undefined ? order : undefined,
     };
   }
 }

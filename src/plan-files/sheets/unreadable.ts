@@ -1,4 +1,5 @@
-import { isEither, readDay } from './cells.ts';
+import { isEither } from '../../plan/written-values.ts';
+import { readDay } from './cells.ts';
 import { nameTable, type UnreadableCell } from './row.ts';
 
 /** Says where a cell is, what is wrong with it, and what to do. */
