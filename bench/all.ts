@@ -4,6 +4,7 @@ import { failoverBench } from './failover.ts';
 import { federalBench } from './federal.ts';
 import { functionsBench } from './functions.ts';
 import { importBenches } from './imports.ts';
+import { quotesBench } from './quotes.ts';
 import { requestBenches } from './requests.ts';
 import { searchBench } from './search.ts';
 
@@ -15,6 +16,7 @@ export const benches: readonly Bench[] = [
   searchBench,
   dayBench,
   federalBench,
+  quotesBench,
   ...importBenches,
 ];
 

@@ -1,39 +1,20 @@
+/** Writes the market of `federal-market.ts` in the layout of the CMS Public Use Files. */
 import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { federal, listPlans, type StandardPlan } from './federal-market.ts';
 
-/** The size of the public files of 2026. */
-export const federal = { plans: 22_059, benefits: 66 } as const;
-
-/** States with the beginning of their counties' FIPS codes. */
-const states = [
-  'AL 01',
-  'AZ 04',
-  'FL 12',
-  'GA 13',
-  'IN 18',
-  'LA 22',
-  'MO 29',
-  'NC 37',
-  'OH 39',
-  'SC 45',
-  'TN 47',
-  'TX 48',
-  'UT 49',
-  'WI 55',
-  'WV 54',
-  'WY 56',
-];
-/** Rating areas of a state, and counties of each. */
-const areas = 20;
-const countiesOfArea = 5;
-/** Plans have 4 variants with the same prices, for 51 ages in 8 or 9 rating areas. */
-const variants = 4;
+const { planYear } = federal;
 const ages = ['0-14', ...Array.from({ length: 49 }, (_, index) => String(15 + index)), '64 and over'];
-const metals = ['Expanded Bronze', 'Silver', 'Gold', 'Bronze', 'Platinum', 'Catastrophic'];
 const types = ['HMO', 'PPO', 'EPO', 'POS'];
 const groups = ['', ' - Adult', ' - Child'];
-const services = [
+const childDental = [
+  'Dental Check-Up for Children',
+  'Basic Dental Care - Child',
+  'Major Dental Care - Child',
+];
+/** Every medical plan covers these. */
+export const services = [
   'Primary Care Visit to Treat an Injury or Illness',
   'Specialist Visit',
   'Emergency Room Services',
@@ -71,119 +52,125 @@ const prices = [
   '$10.00,0.00%',
 ];
 
-const planColumns =
-  'BusinessYear,StateCode,IssuerId,IssuerMarketPlaceMarketingName,MarketCoverage,StandardComponentId,' +
-  'ServiceAreaId,PlanType,MetalLevel,PlanEffectiveDate,PlanExpirationDate,PlanId,PlanVariantMarketingName,MedicalDrugDeductiblesIntegrated,' +
-  'MedicalDrugMaximumOutofPocketIntegrated,TEHBDedInnTier1Individual,TEHBInnTier1IndividualMOOP';
-const benefitColumns =
-  'PlanId,BenefitName,IsCovered,CopayInnTier1,CoinsInnTier1,CopayOutofNet,CoinsOutofNet,LimitQty,LimitUnit,Explanation';
-
 const pick = <Value>(values: readonly Value[], at: number): Value => values[at % values.length] as Value;
 
-/** Writes files in the layout of the public files of CMS. The same plans each time. Returns their paths. */
-export async function writeFederalFiles(folder: string) {
+/** Returns the paths of the files of plans, benefits, rates, service areas and rating areas, in this order. */
+export async function writeFederalFiles(folder: string, plans: readonly StandardPlan[] = listPlans()) {
   const write = async (name: string, rows: Generator<string>) => {
     const path = join(folder, `${name}.csv`);
     await pipeline(rows, createWriteStream(path));
     return path;
   };
   return [
-    await write('plans', planRows()),
-    await write('benefits', benefitRows()),
-    await write('rates', rateRows()),
-    await write('service-areas', serviceAreaRows()),
-    await write('rating-areas', ratingAreaRows()),
+    await write('plans', planRows(plans)),
+    await write('benefits', benefitRows(plans)),
+    await write('rates', rateRows(plans)),
+    await write('service-areas', serviceAreaRows(plans)),
+    await write('rating-areas', ratingAreaRows(plans)),
   ];
 }
 
-/** Returns the state, insurer and id without its variant that a plan has in common with its other variants. */
-function identify(plan: number) {
-  const first = plan - (plan % variants);
-  const state = pick(states, first / variants).slice(0, 2);
-  const issuer = 10_000 + ((first / variants) % 300);
-  return { state, issuer, standardId: `${issuer}${state}${String(first).padStart(7, '0')}` };
-}
+/** Variants 00, 01 and 03 have the same cost sharing. */
+const toDesign = ({ number }: StandardPlan, variant: string): number =>
+  number * 7 + (['00', '01', '03'].includes(variant) ? 0 : Number(variant));
 
-const toId = (plan: number) => `${identify(plan).standardId}-0${(plan % variants) + 1}`;
-
-function* planRows(): Generator<string> {
-  yield `${planColumns}\n`;
-  for (let plan = 0; plan < federal.plans; plan++) {
-    const metal = pick(metals, plan >> 1);
-    const { state, issuer, standardId } = identify(plan);
-    yield [
-      '2026',
-      state,
-      issuer,
-      `Insurer ${issuer}`,
-      'Individual',
-      standardId,
-      `${state}S001`,
-      pick(types, plan >> 2),
-      metal,
-      '1/1/2026',
-      '12/31/2026',
-      toId(plan),
-      `Plan ${plan} ${metal}`,
-      'Yes',
-      'Yes',
-      `$${(plan % 19) * 500}`,
-      `$${4_000 + (plan % 13) * 500} per person\n`,
-    ].join(',');
-  }
-}
-
-function* benefitRows(): Generator<string> {
-  yield `${benefitColumns}\n`;
-  for (let plan = 0; plan < federal.plans; plan++) {
-    const id = toId(plan);
-    let rows = '';
-    for (let row = 0; row < federal.benefits; row++) {
-      const name = `"${pick(services, row)}${pick(groups, Math.floor(row / services.length))}"`;
-      // A fifth is not covered.
-      const isCovered = (plan + row) % 5 !== 4;
-      const price = isCovered
-        ? `Covered,${pick(prices, plan * 7 + row)},Not Applicable,100.00%`
-        : 'Not Covered,,,,';
-      const limit = row % 9 === 0 ? '30.0,Visit(s) per Year' : ',';
-      rows += `${id},${name},${price},${limit},See the policy for details.\n`;
+function* planRows(plans: readonly StandardPlan[]): Generator<string> {
+  let isFirst = true;
+  for (const plan of plans) {
+    const { number, id, insurer, metalLevel, isDental } = plan;
+    for (const variant of plan.variants) {
+      const design = toDesign(plan, variant);
+      const deductible = (design % 9) * 500;
+      const maximum = 4_000 + (design % 13) * 500;
+      const row = {
+        BusinessYear: planYear,
+        StateCode: insurer.state.code,
+        IssuerId: insurer.id,
+        IssuerMarketPlaceMarketingName: `Insurer ${insurer.id}`,
+        MarketCoverage: 'Individual',
+        DentalOnlyPlan: isDental ? 'Yes' : 'No',
+        StandardComponentId: id,
+        ServiceAreaId: `${insurer.state.code}S00${isDental ? 2 : 1}`,
+        PlanType: pick(types, number),
+        MetalLevel: metalLevel,
+        EHBPercentTotalPremium: isDental ? '' : pick(['1', '0.9631', '0.9875'], number),
+        EHBPediatricDentalApportionmentQuantity: isDental ? pick(['1', '0.6'], number) : '',
+        PlanEffectiveDate: `1/1/${planYear}`,
+        PlanExpirationDate: `12/31/${planYear}`,
+        PlanId: `${id}-${variant}`,
+        PlanVariantMarketingName: `Plan ${number} ${metalLevel}`,
+        MedicalDrugDeductiblesIntegrated: 'Yes',
+        MedicalDrugMaximumOutofPocketIntegrated: 'Yes',
+        TEHBDedInnTier1Individual: `$${deductible}`,
+        TEHBDedInnTier1FamilyPerGroup: `$${2 * deductible} per group`,
+        TEHBInnTier1IndividualMOOP: `$${maximum}`,
+        TEHBInnTier1FamilyPerGroupMOOP: `$${2 * maximum} per group`,
+        URLForSummaryofBenefitsCoverage: `https://insurer.example/${planYear}/sbc/${id}-${variant}.pdf`,
+        FormularyURL: `https://insurer.example/${planYear}/drug-list.pdf`,
+      };
+      if (isFirst) yield `${Object.keys(row)}\n`;
+      isFirst = false;
+      yield `${Object.values(row)}\n`;
     }
-    yield rows;
   }
 }
 
-function* rateRows(): Generator<string> {
+const benefitNames = [
+  ...groups
+    .flatMap((group) => services.map((name) => name + group))
+    .slice(0, federal.benefits - childDental.length),
+  ...childDental,
+];
+
+function* benefitRows(plans: readonly StandardPlan[]): Generator<string> {
+  yield 'PlanId,BenefitName,IsCovered,CopayInnTier1,CoinsInnTier1,CopayOutofNet,CoinsOutofNet,LimitQty,LimitUnit,Explanation\n';
+  for (const plan of plans) {
+    for (const variant of plan.variants) {
+      const design = toDesign(plan, variant);
+      const rows = benefitNames.map((name, row) => {
+        const isCovered = childDental.includes(name)
+          ? plan.isDental || plan.number % 3 === 0
+          : row < services.length || (plan.number + row) % 3 !== 0;
+        const price = isCovered
+          ? `Covered,${pick(prices, design + row)},Not Applicable,100.00%`
+          : 'Not Covered,,,,';
+        const limit = row % 9 === 0 ? '30.0,Visit(s) per Year' : ',';
+        return `${plan.id}-${variant},"${name}",${price},${limit},See the policy for details.\n`;
+      });
+      yield rows.join('');
+    }
+  }
+}
+
+function* rateRows(plans: readonly StandardPlan[]): Generator<string> {
   yield 'BusinessYear,StateCode,IssuerId,RateEffectiveDate,RateExpirationDate,PlanId,RatingAreaId,Tobacco,Age,IndividualRate,IndividualTobaccoRate\n';
-  for (let plan = 0; plan < federal.plans; plan += variants) {
-    const { state, issuer, standardId } = identify(plan);
-    for (let sold = 0; sold < 8 + ((plan / variants) % 2); sold++) {
-      const area = `Rating Area ${((plan + sold) % areas) + 1}`;
-      const base = 200 + ((plan * 7 + sold * 13) % 300);
-      yield ages
-        .map((age, index) => {
-          const rate = (base * (0.765 + (index * index) / 1_100)).toFixed(2);
-          return `2026,${state},${issuer},2026-01-01,2026-12-31,${standardId},${area},No Preference,${age},${rate},\n`;
-        })
-        .join('');
+  for (const { number, id, insurer, isDental } of plans) {
+    const start = `${planYear},${insurer.state.code},${insurer.id},${planYear}-01-01,${planYear}-12-31,${id}`;
+    for (const area of insurer.areas) {
+      const base = (350 + ((number * 7 + area * 13) % 300)) / (isDental ? 20 : 1);
+      const rows = ages.map((age, index) => {
+        const rate = (base * (0.765 + (index * index) / 1_100)).toFixed(2);
+        return `${start},Rating Area ${area},No Preference,${age},${rate},\n`;
+      });
+      yield rows.join('');
     }
   }
 }
 
-function* serviceAreaRows(): Generator<string> {
-  yield 'BusinessYear,StateCode,IssuerId,ServiceAreaId,CoverEntireState,County,PartialCounty,ZipCodes\n';
-  const rows = new Set<string>();
-  for (let plan = 0; plan < federal.plans; plan += variants) {
-    const { state, issuer } = identify(plan);
-    rows.add(`2026,${state},${issuer},${state}S001,Yes,,,\n`);
+function* serviceAreaRows(plans: readonly StandardPlan[]): Generator<string> {
+  yield 'BusinessYear,StateCode,IssuerId,ServiceAreaId,CoverEntireState,County,PartialCounty,ZipCodes,MarketCoverage,DentalOnlyPlan\n';
+  for (const { id, state, areas } of new Set(plans.map(({ insurer }) => insurer))) {
+    for (const county of areas.flatMap((area) => state.areas[area - 1] ?? [])) {
+      yield `${planYear},${state.code},${id},${state.code}S001,No,${county},No,,Individual,No\n`;
+      yield `${planYear},${state.code},${id},${state.code}S002,No,${county},No,,Individual,Yes\n`;
+    }
   }
-  yield* rows;
 }
 
-function* ratingAreaRows(): Generator<string> {
+function* ratingAreaRows(plans: readonly StandardPlan[]): Generator<string> {
   yield 'State Code,FIPS County Code,Rating Area\n';
-  for (const state of states) {
-    const [code, beginning] = state.split(' ');
-    for (let county = 0; county < areas * countiesOfArea; county++)
-      yield `${code},${beginning}${String(2 * county + 1).padStart(3, '0')},Rating Area ${(county % areas) + 1}\n`;
+  for (const { code, areas } of new Set(plans.map(({ insurer }) => insurer.state))) {
+    for (const [index, area] of areas.entries())
+      yield* area.map((county) => `${code},${county},Rating Area ${index + 1}\n`);
   }
 }

@@ -5,7 +5,8 @@ import type { Redis } from 'ioredis';
 import { table } from '../local/print.ts';
 import { planNumber, unique } from '../test/support/plans.ts';
 import type { Bench, Place } from './bench.ts';
-import { federal, writeFederalFiles } from './federal-files.ts';
+import { writeFederalFiles } from './federal-files.ts';
+import { federal } from './federal-market.ts';
 import { cpuUsOfTrees } from './harness/cpu.ts';
 import { createPlan, openRedis, untilProjected } from './plans.ts';
 

@@ -20,6 +20,8 @@ export interface RequestKind {
   readonly headers: Readonly<Record<string, string>>;
   /** Every `@N@` is replaced by a number that is unique to the request. */
   readonly body?: string;
+  /** Every `@CHOICE@` in the body is replaced by one of these, at random. */
+  readonly choices?: readonly string[];
   /** The required status of all responses. */
   readonly status: number;
 }
@@ -32,8 +34,9 @@ export interface Outcome {
 
 let unique = Date.now() * 1_000;
 
-function toBytes({ method, path, headers, body }: RequestKind, host: string): Buffer {
-  const content = body?.replaceAll('@N@', String(++unique)) ?? '';
+function toBytes({ method, path, headers, body = '', choices = [] }: RequestKind, host: string): Buffer {
+  const choice = choices[Math.floor(Math.random() * choices.length)] ?? '';
+  const content = body.replaceAll('@N@', String(++unique)).replaceAll('@CHOICE@', choice);
   const fields = { host, ...headers, 'content-length': Buffer.byteLength(content) };
   const lines = Object.entries(fields).map(([name, value]) => `${name}: ${value}\r\n`);
   return Buffer.from(`${method} ${path} HTTP/1.1\r\n${lines.join('')}\r\n${content}`);
@@ -56,7 +59,7 @@ function isComplete(bytes: Buffer, status: number): boolean {
 async function runConnection({ url, request }: Order, next: () => boolean, tookMs: number[]): Promise<void> {
   const { hostname, port, host } = new URL(url);
   const { promise, resolve, reject } = Promise.withResolvers<void>();
-  const fixed = request.body?.includes('@N@') ? undefined : toBytes(request, host);
+  const fixed = request.body?.includes('@N@') || request.choices ? undefined : toBytes(request, host);
   let received: Buffer = Buffer.alloc(0);
   let sentMs = 0;
   const send = (socket: Socket) => {
