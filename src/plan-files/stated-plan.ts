@@ -2,11 +2,12 @@ import { toObjectId } from '../plan/id.ts';
 import { findCopayAfter, mergePlans } from '../plan/merge.ts';
 import { mergeRates } from '../plan/merge-rates.ts';
 import type { Plan, Premium } from '../plan/types.ts';
+import { readYear } from './sheets/cells.ts';
 import { Row, type TableRow, type UnreadableCell } from './sheets/row.ts';
 import { allColumns } from './table/columns.ts';
 import { readRevision, toFormerRows } from './table/plan-rows.ts';
 import type { TablePremiums } from './table/premium-table.ts';
-import { readYear, toTablePlan } from './table/table-plan.ts';
+import { toTablePlan } from './table/table-plan.ts';
 
 /** What a file says about a plan: alone, or about a stored one. */
 interface Conversion {
@@ -16,6 +17,8 @@ interface Conversion {
   readonly cells: readonly UnreadableCell[];
   /** Names of the stored plan's benefits and rates that the file lacks. */
   readonly missing: readonly string[];
+  /** What happens to the plan beyond what its own rows say. */
+  readonly notes?: readonly string[];
 }
 
 /** A plan as a file states it. */
@@ -30,8 +33,9 @@ export interface StatedPlan {
    * Converts the plan. What the file has no columns for, and services that it lacks, stay as in the stored plan.
    *
    * @param removesMissing whether it removes services that the file lacks
+   * @param isConfirmed whether implausible values are correct. Otherwise they count as unreadable cells
    */
-  convert(stored?: Plan, removesMissing?: boolean): Conversion;
+  convert(stored?: Plan, removesMissing?: boolean, isConfirmed?: boolean): Conversion;
 }
 
 /**

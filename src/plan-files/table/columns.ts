@@ -1,6 +1,6 @@
 import { careCosts } from '../../plan/make.ts';
-import { textOf } from '../sheets/row.ts';
-import type { Cell } from '../sheets/workbook.ts';
+import { findHeader, type Header, squash } from '../sheets/header.ts';
+import type { Table } from '../sheets/table.ts';
 
 /** The columns of a simple table: their names, and how people write them. */
 export const amounts = [
@@ -11,6 +11,14 @@ export const amounts = [
   'outOfPocketLimit',
   'familyOutOfPocketLimit',
 ] as const;
+/** Only the first network tier has these. */
+export const amountsPerPerson = [
+  'familyDeductiblePerPerson',
+  'familyDrugDeductiblePerPerson',
+  'familyOutOfPocketLimitPerPerson',
+] as const;
+/** A benefit's counts of visits and days. */
+export const counts = ['freeVisits', 'copayVisits', 'maxCopayDays'] as const;
 export const texts = ['planName', 'issuer', 'state', 'market', 'metalLevel'] as const;
 const prices = ['copay', 'coinsurance'] as const;
 
@@ -25,7 +33,17 @@ export const requiredColumns: readonly string[] = [
   'benefit',
   'covered',
 ];
-const planColumns = [...texts, 'planType', 'validFrom', 'validTo', ...amounts, ...careCosts];
+const planColumns = [
+  ...texts,
+  'planType',
+  'validFrom',
+  'validTo',
+  ...amounts,
+  ...amountsPerPerson,
+  ...careCosts,
+  'ehbShare',
+  'offeredTo',
+];
 /** In the order of an export. */
 export const knownColumns: readonly string[] = [
   'plan',
@@ -36,6 +54,9 @@ export const knownColumns: readonly string[] = [
   'covered',
   ...prices,
   'limit',
+  ...counts,
+  'maxCoinsurance',
+  'isExcludedFromOutOfPocketLimit',
   'exclusions',
   'notes',
   'revision',
@@ -79,8 +100,16 @@ export const isOfPlan = remember(
 
 /** Whether a column has numbers or days, which files write in different ways. */
 export const isMeasured = (name: string): boolean =>
-  [...amounts, ...careCosts, ...prices, 'limit', 'validFrom', 'validTo'].includes(name) ||
-  readTierColumn(name) !== undefined;
+  [
+    ...amounts,
+    ...amountsPerPerson,
+    ...careCosts,
+    ...prices,
+    'maxCoinsurance',
+    'limit',
+    'validFrom',
+    'validTo',
+  ].includes(name) || readTierColumn(name) !== undefined;
 
 /** Sorts the names of columns by what they contain besides the known ones. */
 export function sortColumns(header: readonly string[]) {
@@ -109,8 +138,6 @@ export function sortLike(order: readonly string[], names: Iterable<string>): str
   return [...names].sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1));
 }
 
-const squash = (name: string): string => name.replaceAll(/[\s_-]/g, '').toLowerCase();
-
 const usualColumns = new Map(
   [
     ...knownColumns.map((name) => [name, name] as const),
@@ -134,18 +161,18 @@ function toColumnName(header: string): string {
 }
 
 /**
- * Returns the names of the columns if this row is the header; undefined for others.
- *
- * @param above the row before, which may have the network above its columns: `Out-of-network` above `copay`
+ * Finds the header of a plan table, and the names of its columns. The row above may have the network of a column:
+ * `Out-of-network` above `copay`.
  */
-export function readHeader(cells: readonly Cell[], above: readonly Cell[]): readonly string[] | undefined {
-  const names = cells.map((cell) => toColumnName(textOf(cell)));
-  if (names.filter((name) => knownColumns.includes(name)).length < 2) return undefined;
-  return names.map((name, index) => {
+export function readHeader(table: Table): (Header & { readonly names: readonly string[] }) | undefined {
+  const header = findHeader(table, (text) => usualColumns.has(squash(text)));
+  if (header === undefined) return undefined;
+  const names = header.texts.map(toColumnName).map((name, index) => {
     // Outside of xlsx, a heading is only above the first column of its group.
-    const heading = above.slice(0, index + 1).findLast((cell) => textOf(cell) !== '');
-    return usualColumns.get(squash(`${textOf(heading)} ${name}`)) ?? name;
+    const heading = header.above.slice(0, index + 1).findLast((text) => text !== '') ?? '';
+    return name === '' ? name : (usualColumns.get(squash(heading + name)) ?? name);
   });
+  return { ...header, names };
 }
 
 /** Says what is wrong with the names of the columns. */

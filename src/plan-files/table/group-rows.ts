@@ -1,19 +1,16 @@
 import { ExplainedError } from '../../lib/explained-error.ts';
+import { type Frame, readRows } from '../sheets/header.ts';
 import { NotationFinder } from '../sheets/notation.ts';
-import { nameTable, type TableRow, textOf } from '../sheets/row.ts';
+import { type Cell, nameTable, type TableRow, textOf } from '../sheets/row.ts';
 import type { Table } from '../sheets/table.ts';
-import type { Cell } from '../sheets/workbook.ts';
 import { findHeaderFaults, isMeasured, isOfPlan, readHeader, requiredColumns } from './columns.ts';
-
-/** A title and empty rows may stand above the header. */
-const maxRowsAboveHeader = 20;
 
 type Columns = ReadonlyMap<string, number>;
 
 /** A table with the plan of each row, by the number of the row. */
 interface GroupedTable {
   readonly table: Table;
-  readonly columns: Columns;
+  readonly frame: Frame;
   readonly plans: ReadonlyMap<number, number>;
 }
 
@@ -40,15 +37,12 @@ export async function* groupRows(
   const { left, toPlan, notation } = grouping.finish();
   if (left.length === 0) note(`${tables[0]?.file} has a header, but no plans.`);
   const unfinished = new Map<number, TableRow[]>();
-  for (const { table, columns, plans } of grouped) {
-    const { file, sheet } = table;
-    let number = 0;
-    for await (const cells of table.rows()) {
-      number++;
-      const plan = toPlan(plans.get(number));
+  for (const { table, frame, plans } of grouped) {
+    for await (const row of readRows(table, { ...frame, notation })) {
+      const plan = toPlan(plans.get(row.place.row));
       if (plan === undefined) continue;
       const rows = unfinished.get(plan) ?? [];
-      rows.push({ cells, columns, place: { file, sheet, row: number }, notation });
+      rows.push(row);
       unfinished.set(plan, rows);
       const others = (left[plan] ?? 0) - 1;
       left[plan] = others;
@@ -83,23 +77,16 @@ class Grouping {
 
   /** Returns the table with the plans of its rows, unless it has no header. */
   async add(table: Table): Promise<readonly GroupedTable[]> {
+    const header = readHeader(table);
+    if (header === undefined) return [];
+    const columns = toColumns(table, header.names);
+    const frame = { row: header.row, columns };
+    const measured = header.names.flatMap((name, at) => (isMeasured(name) ? [at] : []));
     const plans = new Map<number, number>();
-    let columns: Columns | undefined;
     let current: Current | undefined;
-    let above: readonly Cell[] = [];
-    let measured: readonly number[] = [];
-    let [number, inherited] = [0, 0];
-    for await (const cells of table.rows()) {
-      number++;
-      if (columns === undefined) {
-        const names = readHeader(cells, above);
-        above = cells;
-        if (names !== undefined) columns = toColumns(table, names);
-        else if (number > maxRowsAboveHeader) return [];
-        measured = (names ?? []).flatMap((name, at) => (isMeasured(name) ? [at] : []));
-        continue;
-      }
-      if (cells.every((cell) => textOf(cell) === '')) continue;
+    let inherited = 0;
+    for await (const { cells, place } of readRows(table, frame)) {
+      const number = place.row;
       if (isTotal(cells, columns)) {
         this.#note(`${nameTable(table)} row ${number} is left out: it has totals.`);
         continue;
@@ -117,7 +104,7 @@ class Grouping {
         `${nameTable(table)} rows without a plan: ${inherited}. They count to the plan above them. To fill the column in ` +
           'Excel, select it, press F5, choose Special and Blanks, type = and the arrow up, and press Ctrl+Enter.',
       );
-    return columns === undefined ? [] : [{ table, columns, plans }];
+    return [{ table, frame, plans }];
   }
 
   /** Returns the plan of a row; undefined if the row does not show it. */
@@ -181,7 +168,7 @@ function toColumns(table: Table, names: readonly string[]): Columns {
   return new Map(names.map((name, index) => [name, index]));
 }
 
-function isTotal(cells: readonly Cell[], columns: Columns): boolean {
+export function isTotal(cells: readonly Cell[], columns: Columns): boolean {
   const first = cells.map(textOf).find((text) => text !== '') ?? '';
   return (
     /^(?:grand |sub-?)?total:?$|^sum:?$/i.test(first) && textOf(cells[columns.get('covered') ?? -1]) === ''

@@ -11,8 +11,9 @@ import { readPremiumTables, toPlanKey } from './premium-table.ts';
 export const simpleTables: Layout = {
   name: 'a simple table',
   hasPlans: true,
-  matches: ({ beginning }) =>
-    beginning.some((cells) => readHeader(cells, [])?.includes('plan') || cells.map(textOf).includes('plan')),
+  matches: (table) =>
+    readHeader(table)?.names.includes('plan') ||
+    table.beginning.some((cells) => cells.map(textOf).includes('plan')),
   read: readSimpleTables,
 };
 

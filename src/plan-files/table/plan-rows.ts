@@ -3,7 +3,7 @@ import type { Plan } from '../../plan/types.ts';
 import { writeLimit, writeNumber } from '../sheets/cells.ts';
 import { type Price, writePrice } from '../sheets/price.ts';
 import type { TableRow } from '../sheets/row.ts';
-import { amounts, knownColumns, toTierColumn } from './columns.ts';
+import { amounts, amountsPerPerson, counts, knownColumns, toTierColumn } from './columns.ts';
 
 export type Cell = string | number;
 /** The cells of a row by their column. */
@@ -25,7 +25,7 @@ export function toRows(plan: Plan, revision?: number): readonly Cells[] {
   };
   const own: Cells = {
     ...pick(plan, knownColumns),
-    ...pick(planCostShares, amounts),
+    ...pick(planCostShares, [...amounts, ...amountsPerPerson]),
     ...rename(documents, (name) => `document ${name}`),
     ...rename(attributes, (name) => `attribute ${name}`),
     ...toTiers(planCostShares.otherTiers, (tier) => pick(tier, amounts)),
@@ -34,15 +34,22 @@ export function toRows(plan: Plan, revision?: number): readonly Cells[] {
     (benefit): Cells => ({
       benefit: benefit.name,
       code: benefit.code,
-      covered: benefit.covered ? 'yes' : 'no',
+      covered: writeYesNo(benefit.covered),
       ...toPrice(benefit),
       ...toTiers(benefit.otherTiers, toPrice),
       limit: benefit.limit && writeLimit(benefit.limit),
+      ...pick(benefit, [...counts, 'maxCoinsurance']),
+      isExcludedFromOutOfPocketLimit: writeYesNo(benefit.isExcludedFromOutOfPocketLimit),
       exclusions: benefit.exclusions,
       notes: benefit.notes,
     }),
   );
   return [{ ...own, ...first }, ...others].map((row) => present({ ...row, ...every }));
+}
+
+function writeYesNo(value: boolean | undefined): string | undefined {
+  if (value === undefined) return undefined;
+  return value ? 'yes' : 'no';
 }
 
 /** A text that no spreadsheet takes for a number, of which Excel would keep 15 digits. */

@@ -117,8 +117,8 @@ function toCodes(text: string): string {
 }
 
 /**
- * Returns why an import of these rows would not give the plan again; undefined if it would. A `text` that does not say
- * what the price is may change.
+ * Returns why an import of these rows would not give the plan again; undefined if it would. A price may be worded
+ * differently: with another `text`, or as a copay of 0 instead of a coinsurance of 0.
  */
 function findLoss({ premiums, ...plan }: Plan): string | undefined {
   const unreadable: string[] = [];
@@ -133,9 +133,10 @@ function findChange(from: unknown, to: unknown, path = ''): string | undefined {
     return from === to ? undefined : `${path} would be ${JSON.stringify(to)?.slice(0, 80) ?? 'lost'}`;
   }
   for (const name of new Set([...Object.keys(from), ...Object.keys(to)])) {
-    const isPriceText =
-      name === 'text' && path.startsWith('/benefits/') && ('copay' in to || 'coinsurance' in to);
-    const change = isPriceText ? undefined : findChange(from[name], to[name], `${path}/${name}`);
+    const isPrice = path.startsWith('/benefits/') && ('copay' in to || 'coinsurance' in to);
+    const isZero = ['copay', 'coinsurance'].includes(name) && !from[name] && !to[name];
+    if (isPrice && (name === 'text' || isZero)) continue;
+    const change = findChange(from[name], to[name], `${path}/${name}`);
     if (change !== undefined) return change;
   }
   return undefined;

@@ -3,12 +3,11 @@ import { familyTiers } from '../../plan/household.ts';
 import { collect, present } from '../../plan/make.ts';
 import { ageBands } from '../../plan/premium.ts';
 import type { Plan, Premium } from '../../plan/types.ts';
-import { readAmount, readCounty, readDay } from '../sheets/cells.ts';
+import { readAmount, readCounty, readDay, readYear } from '../sheets/cells.ts';
 import { NotationFinder } from '../sheets/notation.ts';
 import { nameTable, Row, type TableRow, textOf, type UnreadableCell } from '../sheets/row.ts';
 import type { Table } from '../sheets/table.ts';
 import { type Cells, readRevision, rename, toRows } from './plan-rows.ts';
-import { readYear } from './table-plan.ts';
 
 const ages = ageBands.map(String);
 
@@ -56,7 +55,7 @@ export function toPremiumRows(plan: Plan, revision?: number): readonly Cells[] {
 export interface TablePremiums {
   readonly id: string;
   readonly planYear: string;
-  readonly revision: number | undefined;
+  readonly revision?: number | undefined;
   readonly premiums: Premium[];
   readonly cells: UnreadableCell[];
   /** Whether stored rates that these do not mention stay. Otherwise these replace them all. */

@@ -3,22 +3,28 @@ import { type Amounts, type BenefitDraft, careCosts, collect, makePlan, present 
 import { assignCodes } from '../../plan/service-codes.ts';
 import { toState } from '../../plan/states.ts';
 import type { Plan } from '../../plan/types.ts';
-import { readAddress, readAmount, readCovered, readDay, readLimit, saysNothing } from '../sheets/cells.ts';
+import {
+  readAddress,
+  readAmount,
+  readCovered,
+  readDay,
+  readLimit,
+  readShare,
+  readText,
+  readWhole,
+  readYear,
+  readYesNo,
+  saysNothing,
+} from '../sheets/cells.ts';
 import { notCovered, type Price, readPrice } from '../sheets/price.ts';
 import { Row, type TableRow, textOf, type UnreadableCell } from '../sheets/row.ts';
-import { amounts, isOfPlan, sortColumns, texts, toTierColumn } from './columns.ts';
+import { amounts, amountsPerPerson, counts, isOfPlan, sortColumns, texts, toTierColumn } from './columns.ts';
 
 /** The rows of a benefit, of which a table usually has one. */
 interface BenefitRows {
   readonly name: string;
   readonly code: string | undefined;
   readonly rows: readonly TableRow[];
-}
-
-/** Reads `2026`, also as a spreadsheet may write it: `2,026`, `2026.0` or `2.026E+03`. */
-export function readYear(text: string): number | undefined {
-  const year = Number(text.replace(/^(\d)[,.\s](\d{3})$/, '$1$2'));
-  return Number.isInteger(year) && year >= 1_000 && year < 10_000 ? year : undefined;
 }
 
 /**
@@ -45,7 +51,7 @@ export function toTablePlan(
   // Other plans may have become the same.
   if (id === undefined) return undefined;
   const planYear = row.require('planYear', readYear);
-  const planType = row.require('planType', (text) => text);
+  const planType = row.require('planType', readText);
   const validFrom = row.require('validFrom', readDay);
   const isFree = saysNothing(row.text('deductible')) && row.text('deductible') !== '';
   const deductible = isFree ? 0 : row.require('deductible', readAmount);
@@ -54,31 +60,45 @@ export function toTablePlan(
   if (validFrom === undefined || deductible === undefined) return undefined;
   const named = (names: readonly string[], prefix: string, parse: (text: string) => string | undefined) =>
     collect(names, (name) => row.read(`${prefix} ${name}`, parse));
-  return makePlan(org, {
+  const plan = makePlan(org, {
     id,
     planYear,
     planType,
     validFrom,
     validTo: row.read('validTo', readDay),
-    texts: collect(texts, (name) => row.read(name, name === 'state' ? toState : (text) => text)),
-    amounts: { ...toAmounts(row, (name) => name), deductible },
+    texts: collect(texts, (name) => row.read(name, name === 'state' ? toState : readText)),
+    amounts: {
+      ...toAmounts(row, (name) => name),
+      ...collect(amountsPerPerson, (name) => row.read(name, readAmount)),
+      deductible,
+    },
     otherTiers: columns.tiers.map((tier) => ({
       tier,
       ...toAmounts(row, (name) => toTierColumn(tier, name)),
     })),
     benefits,
     documents: named(columns.documents, 'document', readAddress),
-    attributes: named(columns.attributes, 'attribute', (text) => text),
+    attributes: named(columns.attributes, 'attribute', readText),
     costs: collect(careCosts, (name) => row.read(name, readAmount)),
   });
+  const ehbShare = row.read('ehbShare', readShare);
+  const offeredTo = row.read('offeredTo', readBuyers);
+  return { ...plan, ...present({ ehbShare, offeredTo }) };
+}
+
+const readBuyers = (text: string): Plan['offeredTo'] =>
+  (['adults', 'children'] as const).find((buyers) => buyers === text.toLowerCase());
+
+function readCount(text: string): number | undefined {
+  const count = readWhole(text);
+  return count === 0 ? undefined : count;
 }
 
 /** A spreadsheet writes a long number as `1.23457E+13`, and forgets its last digits. */
 const readId = (text: string): string | undefined => (/^\d[\d.,]*E\+\d+$/i.test(text) ? undefined : text);
 
 function toAmounts(row: Row, toColumn: (name: string) => string): Amounts {
-  const read = (column: string) => (saysNothing(row.text(column)) ? undefined : row.read(column, readAmount));
-  return collect(amounts, (name) => read(toColumn(name)));
+  return collect(amounts, (name) => row.read(toColumn(name), readAmount));
 }
 
 function readBenefits(
@@ -124,7 +144,7 @@ function groupBenefits(
   const byName = new Map<string, { name: string; code: string | undefined; rows: TableRow[] }[]>();
   for (const each of rows) {
     const row = new Row([each], report);
-    const name = row.read('benefit', (text) => text) ?? '';
+    const name = row.read('benefit', readText) ?? '';
     const code = row.read('code', (text) => (/^[a-z0-9][a-z0-9-]{0,63}$/.test(text) ? text : undefined));
     if (name === '') {
       const [column] = ['code', 'covered', 'copay', 'coinsurance'].filter(
@@ -159,7 +179,6 @@ function readBenefit(row: Row, former: Row, code: string, tiers: readonly string
     const [, quantity = '', unit = ''] = /^(\S+) (.+)$/.exec(text) ?? [];
     return readLimit(quantity, unit, notation);
   });
-  const readText = (column: string) => row.read(column, (text) => text);
   return [
     {
       code,
@@ -167,7 +186,14 @@ function readBenefit(row: Row, former: Row, code: string, tiers: readonly string
       covered,
       ...(covered && own),
       ...(covered && otherTiers.length > 0 && { otherTiers }),
-      ...present({ limit, exclusions: readText('exclusions'), notes: readText('notes') }),
+      ...collect(counts, (name) => row.read(name, readCount)),
+      ...present({
+        limit,
+        maxCoinsurance: row.read('maxCoinsurance', readAmount),
+        isExcludedFromOutOfPocketLimit: row.read('isExcludedFromOutOfPocketLimit', readYesNo),
+        exclusions: row.read('exclusions', readText),
+        notes: row.read('notes', readText),
+      }),
     },
   ];
 }
