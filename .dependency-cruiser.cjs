@@ -17,17 +17,7 @@ const never = (name, from, to) => ({
 });
 
 /** Files that are still part of a circle of types. This list may only shrink. */
-const inTypeCircles = [
-  'local/instance.ts',
-  'src/config.ts',
-  'src/consumers/search/prepare-batch.ts',
-  'src/es/lists/plan-filter.ts',
-  'src/handlers/context.ts',
-  'src/maintenance/rebuild/rebuild-steps.ts',
-  'src/plan-files/sheets/workbook.ts',
-  'src/routes/call.ts',
-  'src/store/connection.ts',
-];
+const inTypeCircles = ['src/es/lists/plan-filter.ts', 'src/plan-files/sheets/workbook.ts'];
 
 module.exports = {
   forbidden: [
@@ -154,7 +144,11 @@ module.exports = {
     never('sheets-know-no-layout', '^src/plan-files/sheets/', '^src/plan-files/(cms|table)/'),
     never('plan-files-know-no-page', '^src/plan-files/', '^src/explore/'),
     // describe.ts still formats prices with plan-files.
-    never('plan-is-pure', '^src/plan/(?!describe\\.ts)', '^(?!src/(plan/|json/|routes/generated/types\\.ts$))'),
+    never(
+      'plan-is-pure',
+      '^src/plan/(?!describe\\.ts)',
+      '^(?!src/(plan/|json/|routes/generated/types\\.ts$))',
+    ),
     {
       name: 'model-stands-alone',
       comment: 'the model tells what the code should do; it takes nothing from it',

@@ -1,14 +1,9 @@
 import { isFileSetting, withFiles } from './config/files.ts';
 import { findConflicts, findDangers, minBodiesBytes } from './config/rules.ts';
 import type { Setting } from './config/setting.ts';
-import { settings } from './config/settings.ts';
+import { type Config, settings } from './config/settings.ts';
 
-/** All settings of a process, as `src/config/settings.ts` defines them. They are read once, at the start. */
-export type Config = {
-  readonly [Key in keyof typeof settings]: (typeof settings)[Key] extends Setting<infer Value>
-    ? Value
-    : never;
-};
+export type { Config };
 
 const names = new Set(Object.values(settings).map(({ name }) => name));
 

@@ -1,6 +1,5 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { toReason } from '../../src/lib/error-reason.ts';
-import type { Instance } from '../instance.ts';
 import type { Part } from '../part.ts';
 import { isAlive, type ProcessIdentity } from '../proc/identity.ts';
 
@@ -12,7 +11,9 @@ export interface RunState {
   readonly portBase?: string | undefined;
 }
 
-type StateFile = Pick<Instance, 'stateFile'>;
+interface StateFile {
+  readonly stateFile: string;
+}
 
 export interface RunningPart {
   readonly name: string;

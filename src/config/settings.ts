@@ -13,7 +13,14 @@ export const settings = {
   ...indexSettings,
 };
 
-/** The same, as sections of the documentation page. */
+/** All settings of a process. They are read once, at the start. */
+export type Config = {
+  readonly [Key in keyof typeof settings]: (typeof settings)[Key] extends Setting<infer Value>
+    ? Value
+    : never;
+};
+
+/** The settings as sections of the documentation page. */
 export const sections: Readonly<Record<string, Readonly<Record<string, Setting<unknown>>>>> = {
   'Engines and addresses': processSettings,
   'Issuer and tokens': issuerSettings,

@@ -9,7 +9,6 @@ import type { Store } from '../store/connection.ts';
 import type { Feed } from '../store/feed/feed.ts';
 import type { Waits } from '../store/indexing/waits.ts';
 import type { Counts } from './counts.ts';
-import type { Limits } from './limits.ts';
 import type { OpenCursors } from './search/cursors.ts';
 
 /** The settings that handlers read; `src/config/api-settings.ts` explains them. */
@@ -21,6 +20,11 @@ type HandlerSettings =
   | 'importHeartbeatMs'
   | 'searchTimeoutMs'
   | 'streamIdleMs';
+
+/** Limits for concurrent requests to this process, by their names in messages. `waits` are writes that wait. */
+export type Limits = Readonly<
+  Record<'event streams' | 'exports' | 'imports' | 'searches' | 'waits', SharedLimit>
+>;
 
 /** Dependencies of the handlers. */
 export interface Context extends Pick<Config, HandlerSettings> {

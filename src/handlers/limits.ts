@@ -1,14 +1,7 @@
 import type { Principal } from '../auth/principal.ts';
-import { Failure } from '../lib/failure.ts';
-import { ownerOf, type SharedLimit } from '../limits/shared-limit.ts';
-import { type Client, type Context, toCaller } from './context.ts';
-
-/** Limits for concurrent requests to this process, by their names in messages. `waits` are writes that wait. */
-export type Limits = Readonly<
-  Record<'event streams' | 'exports' | 'imports' | 'searches' | 'waits', SharedLimit>
->;
-
-const retryAfterS = 5;
+import { ownerOf } from '../limits/shared-limit.ts';
+import { type Client, type Context, type Limits, toCaller } from './context.ts';
+import { tooMany, tooManyInTotal } from './too-many.ts';
 
 /**
  * Returns the key by which limits count a caller: its organisation, or its subject if it has none or may see all plans.
@@ -37,17 +30,4 @@ export function acquireSlot(
   if (signal.aborted) slot.dispose();
   else signal.addEventListener('abort', () => slot.dispose(), { once: true });
   return slot;
-}
-
-/** Returns the error for a caller that has reached its limit. */
-export function tooMany(what: string, max: number, isAnonymous = false): Failure {
-  const who = isAnonymous ? 'address' : 'organisation';
-  const detail = `Your ${who} has reached its limit of ${max} open ${what}. Finish one, or retry later.`;
-  return new Failure('too-many-requests', detail, { retryAfterS });
-}
-
-/** Returns the error for all callers, who have reached their common limit. */
-export function tooManyInTotal(what: string): Failure {
-  const detail = `The server has reached its limit of ${what}. Retry later.`;
-  return new Failure('unavailable', detail, { retryAfterS });
 }

@@ -2,7 +2,15 @@ import type { Principal } from '../auth/principal.ts';
 import type { Reservation } from '../limits/shared-limit.ts';
 import { beginRequest, isTracing, type RequestSpan, readTraceId } from '../tracing/trace.ts';
 import type { AnyAnswer } from './answer.ts';
-import type { Payload, ResponseState } from './response-writer.ts';
+
+/** The part of Elysia's context that becomes status and headers; other plugins write theirs there, too. */
+export interface ResponseState {
+  status?: number | string;
+  headers: Record<string, string | number>;
+}
+
+/** The values that Elysia converts to a response. */
+export type Payload = string | Uint8Array | Response | undefined;
 
 /** The route that a request is for. */
 export interface Target {

@@ -3,14 +3,14 @@ import type { Authenticate, AuthenticationFailure, Principal } from '../auth/pri
 import { type PublicAccess, toAnonymous } from '../auth/public-access.ts';
 import { type AnyAnswer, HttpProblemError, problem } from './answer.ts';
 import type { RequestLimits } from './body-limits.ts';
-import { Call, type Target } from './call.ts';
+import { Call, type Payload, type ResponseState, type Target } from './call.ts';
 import { type Consumes, negotiate, readMediaType } from './media-types.ts';
 import { type Parameter, readParameters } from './parameters.ts';
 import { maxAuthorizationLength, readHeader } from './read-header.ts';
 import { awaitReserved, type FurtherFaults, type RequestBody, readRequestBody } from './request-body.ts';
 import type { RequestRate } from './request-rate.ts';
 import type { Answers } from './response-validation.ts';
-import { createWriter, type Payload, type ResponseState, type WriterOptions } from './response-writer.ts';
+import { createWriter, type WriterOptions } from './response-writer.ts';
 import { insufficient, unauthorized } from './security.ts';
 
 export type { Answers } from './response-validation.ts';

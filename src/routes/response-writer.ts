@@ -1,7 +1,15 @@
 import { Failure } from '../lib/failure.ts';
 import { readTraceId } from '../tracing/trace.ts';
 import { type AnyAnswer, answerToFailure, HttpProblemError, Json, problem } from './answer.ts';
-import { type Call, type Logger, type Meter, recordAnswer, type Target } from './call.ts';
+import {
+  type Call,
+  type Logger,
+  type Meter,
+  type Payload,
+  type ResponseState,
+  recordAnswer,
+  type Target,
+} from './call.ts';
 import { holdingTimeout, type IdleTimeout } from './idle-timeout.ts';
 import { type Answers, ContractViolationError, createResponseValidator } from './response-validation.ts';
 
@@ -25,12 +33,6 @@ export interface WriterOptions {
   readonly idleTimeout?: IdleTimeout;
   /** Whether no other plugin changes an answer after its handler. Then Elysia need not write its headers. */
   readonly isLast?: boolean;
-}
-
-/** The part of Elysia's context that becomes status and headers; other plugins write theirs there, too. */
-export interface ResponseState {
-  status?: number | string;
-  headers: Record<string, string | number>;
 }
 
 /** The media type of every problem (RFC 9457 §3). */
@@ -123,9 +125,6 @@ function addPrefix(headers: ResponseState['headers'], received: Headers): void {
   if (location !== undefined) headers['location'] = String(location).replace(/^\//, `${prefix}/`);
   if (link !== undefined) headers['link'] = String(link).replaceAll('</', `<${prefix}/`);
 }
-
-/** The values that Elysia converts to a response. */
-export type Payload = string | Uint8Array | Response | undefined;
 
 /** Returns the body of an answer in a form that Elysia sends without copying it. */
 function toPayload(

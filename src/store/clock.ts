@@ -1,4 +1,16 @@
-import type { Store } from './connection.ts';
+import type { Redis } from 'ioredis';
+import type { Logger } from '../lib/log.ts';
+import type { Names } from '../names.ts';
+
+/** What a connection remembers about Redis' clock. */
+export interface ClockState {
+  /** Redis' clock minus ours at the last measurement, in milliseconds. */
+  clockOffsetMs: number;
+  /** Time of that measurement, on the clock of `performance.now()`. */
+  clockMeasuredMs: number;
+  /** The kinds of clock warnings that were logged last. */
+  clockWarned: string;
+}
 
 /** Redis' clock, from which the revisions and all times of the store come. */
 export interface Clock {
@@ -12,7 +24,9 @@ export interface Clock {
 const toleratedMs = 5_000;
 
 /** Measures Redis' clock, and logs its problems when they have changed. */
-export async function measureClock(store: Store): Promise<Clock> {
+export async function measureClock(
+  store: ClockState & { readonly redis: Redis; readonly names: Names; readonly logger: Logger },
+): Promise<Clock> {
   const { redis, names, logger } = store;
   const sentMs = Date.now();
   const [[seconds, micros], number] = await Promise.all([redis.time(), redis.hget(names.state, 'number')]);

@@ -4,16 +4,15 @@ import type { CommitMeter } from '../metrics/store.ts';
 import { Names } from '../names.ts';
 import { raiseBarrier } from './barrier.ts';
 import type { Cache } from './cache/cache.ts';
-import { measureClock } from './clock.ts';
-import type { Durability } from './durability.ts';
+import { type ClockState, measureClock } from './clock.ts';
 import { GroupCommit } from './group-commit.ts';
-import type { Memory } from './memory.ts';
 import { type SentinelAddress, Sentinels } from './sentinels.ts';
+import type { Durability, Memory } from './server-state.ts';
 import './tracing.ts';
 import { UnreadableEntries } from './feed/unreadable.ts';
 
 /** The connection of a process to Redis, and its state. */
-export interface Store {
+export interface Store extends ClockState {
   readonly names: Names;
   /**
    * For commands that do not block. No command is queued while the connection is down, and none is sent twice: a write
@@ -21,12 +20,6 @@ export interface Store {
    */
   readonly redis: Redis;
   readonly commits: GroupCommit;
-  /** Redis' clock minus ours at the last measurement, in milliseconds. */
-  clockOffsetMs: number;
-  /** Time of that measurement, on the clock of `performance.now()`. */
-  clockMeasuredMs: number;
-  /** The kinds of clock warnings that were logged last. */
-  clockWarned: string;
   /** Redis' memory at the last measurement. */
   memory: Memory;
   /** When the newest measurement began, on the clock of `performance.now()`, and its end. */

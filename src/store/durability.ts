@@ -1,32 +1,8 @@
 import { toReason } from '../lib/error-reason.ts';
-import { type Replicas, readReplicas } from './barrier.ts';
+import { readReplicas } from './barrier.ts';
 import type { Store } from './connection.ts';
 import { isConnectionFault } from './errors.ts';
-
-/** How Redis stores acknowledged writes. */
-export interface Durability {
-  /** `maxmemory-policy`; any other than `noeviction` loses plans. */
-  readonly evictionPolicy: string;
-  /** Whether Redis is in cluster mode. */
-  readonly isCluster: boolean;
-  /** Whether there is an append-only file. */
-  readonly isAppendOnly: boolean;
-  /** `appendfsync`; undefined if this user may not read it. */
-  readonly fsync: string | undefined;
-  /** `no-appendfsync-on-rewrite`: whether Redis stops to sync while it rewrites its append-only file. */
-  readonly pausesFsync: boolean;
-  /** Whether there is a `maxmemory`. */
-  readonly hasMemoryLimit: boolean;
-  /** Undefined if no replica has to confirm writes. */
-  readonly replicas: ReplicaState | undefined;
-}
-
-interface ReplicaState extends Replicas {
-  /** `repl-backlog-size`: how far a replica may be behind before it needs a copy of all data. */
-  readonly backlogBytes: number;
-  /** Whether there is a `min-replicas-to-write`. */
-  readonly hasMinimum: boolean;
-}
+import type { Durability, ReplicaState } from './server-state.ts';
 
 /**
  * Checks Redis' settings now and after each reconnect, and logs those that may lose data. Call it once for each

@@ -1,10 +1,5 @@
 import type { Store } from './connection.ts';
-
-/** Redis' memory; `limitBytes` is 0 if there is no limit. */
-export interface Memory {
-  readonly usedBytes: number;
-  readonly limitBytes: number;
-}
+import type { Memory } from './server-state.ts';
 
 /**
  * Share of the limit above which creates and growing writes are rejected, so that deletes and the pipeline have room.

@@ -5,19 +5,11 @@ import type { Store } from './connection.ts';
 import { checkDurability, describeRefusal } from './durability.ts';
 import { mapRedisErrors } from './errors.ts';
 import { call } from './library.ts';
+import type { StoredPlan } from './stored-plan.ts';
 import { Turns } from './turns.ts';
 
 /** Maximum number of plans per call, because a call blocks Redis. */
 const pagePlans = 300;
-
-/** A plan as stored. */
-export interface StoredPlan {
-  readonly plan: string;
-  /** The bytes that a read returns. */
-  readonly body: string;
-  readonly revision: string;
-  readonly org: string;
-}
 
 /** The index must have the same as Redis only of plans that are neither pending nor failed. */
 export type PlanProgress = 'pending' | 'searchable' | 'failed';

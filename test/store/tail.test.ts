@@ -1,7 +1,8 @@
 import { expect, test } from 'bun:test';
 import { Cache } from '../../src/store/cache/cache.ts';
+import type { Follower } from '../../src/store/cache/follower.ts';
 import type { Recent } from '../../src/store/cache/recent.ts';
-import { type Follower, Tail } from '../../src/store/cache/tail.ts';
+import { Tail } from '../../src/store/cache/tail.ts';
 import { commit } from '../../src/store/commit.ts';
 import { closeStore, openBlocking, openStore, type Store, untilReady } from '../../src/store/connection.ts';
 import { Feed } from '../../src/store/feed/feed.ts';

@@ -14,7 +14,12 @@ import {
   type WrittenPlan,
 } from '../../store/indexing/projection.ts';
 import type { BatchLimits } from '../batch-budget.ts';
-import { type ConflictOutcome, findVersionConflicts, rewriteAbove } from './version-conflicts.ts';
+import {
+  type ConflictOutcome,
+  type FoundDocuments,
+  findVersionConflicts,
+  rewriteAbove,
+} from './version-conflicts.ts';
 
 /**
  * Maximum size of a bulk, as a multiple of the bytes of bodies that a batch may read. The documents of a small plan
@@ -22,9 +27,6 @@ import { type ConflictOutcome, findVersionConflicts, rewriteAbove } from './vers
  */
 const maxInflation = 6;
 const noDocuments: FoundDocuments = new Map();
-
-/** Generation → the documents of a plan that a repair has found there. */
-export type FoundDocuments = ReadonlyMap<string, readonly Found[]>;
 
 /** Generation → its mapping. */
 type GenerationMappings = ReadonlyMap<string, GenerationMapping>;

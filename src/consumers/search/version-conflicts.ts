@@ -1,7 +1,7 @@
+import type { Found } from '../../es/refresh.ts';
 import { failpoint } from '../../lib/failpoint.ts';
 import type { Store } from '../../store/connection.ts';
 import { type PlanSnapshot, touch } from '../../store/indexing/projection.ts';
-import type { FoundDocuments } from './prepare-batch.ts';
 
 /**
  * Maximum lead of a document's version over the clock. Revisions are microseconds of the clock, and plans are overdue by
@@ -9,6 +9,9 @@ import type { FoundDocuments } from './prepare-batch.ts';
  * backup are below this limit.
  */
 const maxAheadUs = 600_000_000;
+
+/** Generation → the documents of a plan that a repair has found there. */
+export type FoundDocuments = ReadonlyMap<string, readonly Found[]>;
 
 /** A document in an index, possibly deleted, whose version is higher than the plan's revision. */
 export interface VersionConflict {

@@ -2,7 +2,6 @@ import type { Handlers } from '../../routes/generated/handlers.ts';
 import { clockWarnings, measureClock } from '../../store/clock.ts';
 import {
   checkDurability,
-  type Durability,
   describeRefusal,
   listMissingReplicas,
   listWarnings,
@@ -13,6 +12,7 @@ import { type Pause, readPauses } from '../../store/indexing/pauses.ts';
 import { readPipeline } from '../../store/indexing/pipeline.ts';
 import { type Rebuild, toState } from '../../store/indexing/rebuild.ts';
 import { memoryWarnings } from '../../store/memory.ts';
+import type { Durability } from '../../store/server-state.ts';
 import { settingWarnings } from '../../store/shared-settings.ts';
 import type { Context } from '../context.ts';
 

@@ -4,7 +4,7 @@ import { forEachPossibleNode, listIds } from '../../plan/tree.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Handlers, Requests } from '../../routes/generated/handlers.ts';
 import type { Fault } from '../../routes/generated/validators.js';
-import type { StoredPlan } from '../../store/reads.ts';
+import type { StoredPlan } from '../../store/stored-plan.ts';
 import { changePlan, toResult } from '../change-plan.ts';
 import type { Context } from '../context.ts';
 import { jsonPatch, PatchError } from '../patch/json-patch.ts';

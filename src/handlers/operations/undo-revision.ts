@@ -3,7 +3,7 @@ import { maxChanges } from '../../plan/difference.ts';
 import { type Conflict, mergePlans } from '../../plan/merge.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
-import type { StoredPlan } from '../../store/reads.ts';
+import type { StoredPlan } from '../../store/stored-plan.ts';
 import { changePlan, toResult } from '../change-plan.ts';
 import { type Context, toCaller } from '../context.ts';
 import { acquireSlot } from '../limits.ts';

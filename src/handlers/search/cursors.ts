@@ -4,7 +4,7 @@ import type { PagePosition } from '../../es/search-documents.ts';
 import { canonical } from '../../json/canonical.ts';
 import type { SharedLimit } from '../../limits/shared-limit.ts';
 import type { Caller } from '../../store/commit.ts';
-import { tooMany, tooManyInTotal } from '../limits.ts';
+import { tooMany, tooManyInTotal } from '../too-many.ts';
 import type { Schemas } from './compilation.ts';
 
 /** The position at which a page of a search begins. */

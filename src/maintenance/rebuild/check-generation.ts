@@ -1,9 +1,10 @@
+import type { Engines } from '../../engines.ts';
 import { failpoint } from '../../lib/failpoint.ts';
+import type { Logger } from '../../lib/log.ts';
 import { noteRound, type Rebuild } from '../../store/indexing/rebuild.ts';
 import { requestWrites } from '../../store/indexing/repair.ts';
 import { compareBuckets } from '../audit/compare-buckets.ts';
 import { repairDifferences } from '../audit/repair-differences.ts';
-import type { RunStepsDeps } from './rebuild-steps.ts';
 
 /** Maximum number of audits that may find differences. Later repairs would not succeed either. */
 const maxRounds = 5;
@@ -14,7 +15,7 @@ const maxRounds = 5;
  * were no differences, or `never` after too many audits with differences.
  */
 export async function isClean(
-  { store, search, logger }: RunStepsDeps,
+  { store, search, logger }: Engines & { readonly logger: Logger },
   { id, generation: index }: Rebuild,
   signal: AbortSignal,
 ): Promise<boolean | 'never'> {

@@ -1,8 +1,8 @@
 import { LRUCache } from 'lru-cache';
 import { countBytes, type StreamEntry } from '../feed/stream.ts';
-import type { StoredPlan } from '../reads.ts';
+import type { StoredPlan } from '../stored-plan.ts';
+import { type Follower, freshMs } from './follower.ts';
 import type { Recent } from './recent.ts';
-import { type Follower, freshMs } from './tail.ts';
 
 /**
  * A cached plan. It consists of few heap objects, because each costs a miss of the processor's caches when one of many

@@ -1,9 +1,10 @@
 import { Failure } from '../../lib/failure.ts';
 import type { Caller } from '../commit.ts';
 import type { Store } from '../connection.ts';
-import { checkChangeToken, mayRead, readPlan, type StoredPlan } from '../reads.ts';
+import { checkChangeToken, mayRead, readPlan } from '../reads.ts';
+import type { StoredPlan } from '../stored-plan.ts';
 import type { CacheEntry } from './cache.ts';
-import { freshMs } from './tail.ts';
+import { freshMs } from './follower.ts';
 
 /** A plan, and its source. */
 export interface CachedRead extends Pick<StoredPlan, 'body' | 'revision'> {

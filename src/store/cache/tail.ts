@@ -9,10 +9,10 @@ import {
   parsePrefix,
   type RawEntry,
   readBodies,
-  type StreamEntry,
   toStreamEntry,
   withinBytes,
 } from '../feed/stream.ts';
+import { type Follower, freshMs } from './follower.ts';
 import { type Recent, type RecentDeps, readRecent } from './recent.ts';
 
 /*
@@ -40,21 +40,6 @@ import { type Recent, type RecentDeps, readRecent } from './recent.ts';
  * waited in a socket are not mistaken for fresh state.
  * No other process needs the tail; SIGKILL leaves nothing behind.
  */
-
-/** A follower is fresh for this time after the last time that `confirm` reported. */
-export const freshMs = 1_000;
-
-/** State that an API process builds from the stream. */
-export interface Follower {
-  /** Drops the state, which may be wrong. */
-  reset(): void;
-  /** Starts again from the end of the stream, always after a `reset`. */
-  restart(recent: Recent): void;
-  /** Applies the next entry. */
-  apply(entry: StreamEntry): void;
-  /** Confirms that nothing was missing at this time, on the clock of `performance.now()`. */
-  confirm(atMs: number): void;
-}
 
 interface TailDeps extends RecentDeps {
   /** A dedicated connection. */

@@ -1,6 +1,6 @@
 import { inGroups } from '../../lib/groups.ts';
+import { type Follower, freshMs } from '../cache/follower.ts';
 import type { Recent } from '../cache/recent.ts';
-import { type Follower, freshMs } from '../cache/tail.ts';
 import type { Caller } from '../commit.ts';
 import type { Store } from '../connection.ts';
 import { mapRedisErrors } from '../errors.ts';

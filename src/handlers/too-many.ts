@@ -1,0 +1,16 @@
+import { Failure } from '../lib/failure.ts';
+
+const retryAfterS = 5;
+
+/** Returns the error for a caller that has reached its limit. */
+export function tooMany(what: string, max: number, isAnonymous = false): Failure {
+  const who = isAnonymous ? 'address' : 'organisation';
+  const detail = `Your ${who} has reached its limit of ${max} open ${what}. Finish one, or retry later.`;
+  return new Failure('too-many-requests', detail, { retryAfterS });
+}
+
+/** Returns the error for all callers, who have reached their common limit. */
+export function tooManyInTotal(what: string): Failure {
+  const detail = `The server has reached its limit of ${what}. Retry later.`;
+  return new Failure('unavailable', detail, { retryAfterS });
+}

@@ -1,0 +1,33 @@
+/** What a process has found out about its Redis server. */
+import type { Replicas } from './barrier.ts';
+
+/** Redis' memory; `limitBytes` is 0 if there is no limit. */
+export interface Memory {
+  readonly usedBytes: number;
+  readonly limitBytes: number;
+}
+
+/** How Redis stores acknowledged writes. */
+export interface Durability {
+  /** `maxmemory-policy`; any other than `noeviction` loses plans. */
+  readonly evictionPolicy: string;
+  /** Whether Redis is in cluster mode. */
+  readonly isCluster: boolean;
+  /** Whether there is an append-only file. */
+  readonly isAppendOnly: boolean;
+  /** `appendfsync`; undefined if this user may not read it. */
+  readonly fsync: string | undefined;
+  /** `no-appendfsync-on-rewrite`: whether Redis stops to sync while it rewrites its append-only file. */
+  readonly pausesFsync: boolean;
+  /** Whether there is a `maxmemory`. */
+  readonly hasMemoryLimit: boolean;
+  /** Undefined if no replica has to confirm writes. */
+  readonly replicas: ReplicaState | undefined;
+}
+
+export interface ReplicaState extends Replicas {
+  /** `repl-backlog-size`: how far a replica may be behind before it needs a copy of all data. */
+  readonly backlogBytes: number;
+  /** Whether there is a `min-replicas-to-write`. */
+  readonly hasMinimum: boolean;
+}

@@ -1,0 +1,8 @@
+/** A plan as stored. */
+export interface StoredPlan {
+  readonly plan: string;
+  /** The bytes that a read returns. */
+  readonly body: string;
+  readonly revision: string;
+  readonly org: string;
+}
