@@ -47,3 +47,9 @@ export function makePlanWithBenefits(objectId: string): components['schemas']['P
     state: 'TX',
   };
 }
+
+/** Makes a silver plan that costs $500 a month in Loving County, Texas. */
+export function makePlanWithRates(objectId: string): components['schemas']['Plan'] {
+  const premiums = [{ ratingArea: 1, counties: ['48301'], prices: { 0: 500 } }];
+  return { ...makePlan(objectId), planYear: 2026, metalLevel: 'Silver', ehbShare: 1, premiums };
+}

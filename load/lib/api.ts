@@ -1,9 +1,11 @@
 import { check } from 'k6';
 import http, { type RefinedResponse } from 'k6/http';
 import { Counter } from 'k6/metrics';
+import type { components } from '../../src/routes/generated/types.ts';
 import type { Plan } from './plans.ts';
 import { org, token, url } from './settings.ts';
 
+type Schemas = components['schemas'];
 type Headers = Readonly<Record<string, string>>;
 
 /**
@@ -77,6 +79,12 @@ export async function readUnchanged(id: string, etag: string): Promise<void> {
 export async function searchPlans(parameters: string): Promise<string> {
   const path = `/v1/plans?org=${encodeURIComponent(org)}&${parameters}`;
   return (await send(['GET', path], 'search', 200)).body;
+}
+
+/** Quotes the organization's plans. Returns undefined if the request failed. */
+export async function createQuote(request: Schemas['QuoteRequest']): Promise<Schemas['Quote'] | undefined> {
+  const { status, body } = await send(['POST', '/v1/quotes'], 'quote', 200, json, JSON.stringify(request));
+  return status === 200 ? JSON.parse(body) : undefined;
 }
 
 /** Imports plans, and throws if not all were written. */

@@ -48,6 +48,12 @@ test('crud: deletes its plans and reports the CPU time of requests', async () =>
   expect(code).toBe(0);
 });
 
+test('quotes: every household gets its credit', async () => {
+  const { output } = await runLoad('quotes', '--rate', '20', '--duration', '1s', '--plans', '10');
+  expect(output).toContain('met    checks');
+  expect(output).toContain('Deleted 10 plans');
+});
+
 test('deletes its plans also when it is interrupted', async () => {
   const org = 'interrupted.example';
   const authorization = `Bearer ${await token({ org })}`;
@@ -82,6 +88,6 @@ test('exits with 1 if checks fail', async () => {
 
 test('rejects an unknown script and lists all scripts', async () => {
   const { code, errors } = await runLoad('storm');
-  expect(errors).toContain('crud, freshness, import, smoke, soak, spike, steady');
+  expect(errors).toContain('crud, freshness, import, quotes, smoke, soak, spike, steady');
   expect(code).toBe(1);
 });

@@ -1,4 +1,4 @@
-import { makePlan, makePlanWithBenefits } from '../../contracts/consumers/plans.ts';
+import { makePlan, makePlanWithBenefits, makePlanWithRates } from '../../contracts/consumers/plans.ts';
 import { call, untilSearchable } from '../support/planbase.ts';
 
 /** Prepares a plan through the API. Returns the values for `fromProviderState`. */
@@ -24,6 +24,7 @@ const states: Readonly<Record<string, Prepare>> = {
   'a plan exists': (objectId) => create(objectId),
   'a plan is searchable': (objectId) => createSearchable(objectId),
   'a plan with benefits is searchable': (objectId) => createSearchable(objectId, makePlanWithBenefits),
+  'a plan with rates is searchable': (objectId) => createSearchable(objectId, makePlanWithRates),
   async 'a plan has changed'(objectId) {
     const { etag: outdatedEtag } = await create(objectId);
     const body = { ...makePlan(objectId), planType: 'outOfNetwork' };

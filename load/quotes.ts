@@ -1,0 +1,48 @@
+/** Quotes families of different ages and incomes in one county, at a constant rate. */
+import { check } from 'k6';
+import exec from 'k6/execution';
+import type { Options } from 'k6/options';
+import { createQuote, importPlans } from './lib/api.ts';
+import { makePlan, newRun } from './lib/plans.ts';
+import { atRate, numberOr } from './lib/settings.ts';
+
+const county = '48201';
+const planYear = 2026;
+const planCount = numberOr('LOAD_PLANS', 150);
+
+export const options: Options = {
+  scenarios: { quotes: atRate(200, '1m') },
+  thresholds: {
+    checks: ['rate>0.999'],
+    dropped_iterations: ['count==0'],
+    'http_req_duration{name:quote}': ['p(99)<500'],
+  },
+};
+
+export async function setup(): Promise<void> {
+  const run = newRun();
+  const plans = Array.from({ length: planCount }, (_, number) => ({
+    ...makePlan(run, number),
+    planYear,
+    metalLevel: number % 2 === 0 ? 'Silver' : 'Bronze',
+    ehbShare: 1,
+    premiums: [
+      { ratingArea: 10, counties: [county], prices: { 0: 250 + number, 21: 350 + number, 50: 700 + number } },
+    ],
+  }));
+  await importPlans(plans);
+}
+
+export default async (): Promise<void> => {
+  const turn = exec.scenario.iterationInTest;
+  const people = [{ age: 25 + (turn % 40) }, { age: 25 + (turn % 37) }, { age: turn % 18 }];
+  // With its own benchmark, the script leaves no declared market behind.
+  const quote = await createQuote({
+    planYear,
+    county,
+    people,
+    income: 60_000 + (turn % 40_000),
+    benchmark: 1_200,
+  });
+  check(quote, { 'quote: has a credit': (answer) => answer?.subsidy?.status === 'estimated' });
+};
