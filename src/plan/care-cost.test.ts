@@ -23,7 +23,12 @@ const benefits = {
   acupuncture: { covered: false },
   specialist: { covered: true, text: 'See the brochure' },
 };
-const use = (service, dollars, count = 1, days = 1) => ({ service, price: dollars * 100, count, days });
+const use = (service, dollars, count = 1, days = 1) => ({
+  service,
+  price: Math.round(dollars * 100),
+  count,
+  days,
+});
 const price = (...care) => priceCare({ limits, benefits }, care);
 
 test.each([
@@ -61,6 +66,78 @@ test('a family shares its deductible and maximum, and may have other amounts per
   const aggregate = { benefits, limits: { ...limits, familyDeductiblePerPerson: 3000 } };
   expect(priceCare(aggregate, [surgery(4000), []]).deductible).toBe(3000_00);
   expect(priceCare(aggregate, [surgery(4000)]).deductible).toBe(2000_00);
+});
+
+test("HealthCare.gov's example of a deductible, coinsurance and maximum", () => {
+  const plan = {
+    limits: { deductible: 1500, outOfPocketLimit: 5000 },
+    benefits: { visit: terms('first', { coinsurance: 0.2 }) },
+  };
+  expect(priceCare(plan, [[use('visit', 125)]])).toMatchObject({ deductible: 125_00, coinsurance: 0 });
+  expect(priceCare(plan, [[use('visit', 125, 13)]])).toMatchObject({
+    deductible: 1500_00,
+    coinsurance: 25_00,
+  });
+  expect(sumCareCost(priceCare(plan, [[use('visit', 40000), use('visit', 125)]]))).toBe(5000_00);
+});
+
+/** The allowed amounts of CMS's coverage examples (June 7, 2023). `other` sums all care that takes coinsurance. */
+const examples = {
+  birth: [
+    use('other', 12566.5),
+    use('generic-drugs', 3.77),
+    use('generic-drugs', 6.8),
+    use('over-the-counter', 61.02),
+  ],
+  diabetes: [
+    use('other', 912.82),
+    use('generic-drugs', 3.21, 13),
+    use('generic-drugs', 3.38, 13),
+    use('generic-drugs', 9.66, 4),
+    use('generic-drugs', 241.05),
+    use('insulin', 240.37, 13),
+    use('primary-care', 36.83, 2),
+    use('primary-care', 77.82, 2),
+    use('primary-care', 121.7, 4),
+    use('specialist', 118.55),
+    use('specialist', 182.19),
+    use('over-the-counter', 22.35),
+  ],
+  fracture: [
+    use('other', 2089.71),
+    use('generic-drugs', 5.24),
+    use('physical-therapy', 82.53, 3),
+    use('physical-therapy', 116.43),
+    use('specialist', 81.66),
+    use('specialist', 127.51),
+    use('specialist', 132.03),
+  ],
+};
+
+// The first three are as filed for 2027 by plan 66252TX0380001, a standardized bronze plan.
+test.each([
+  ['birth', 'brand', [7500, 10, 2500, 60]],
+  ['diabetes', 'brand', [4000, 700, 0, 20]],
+  ['fracture', 'brand', [2100, 500, 0, 0]],
+  ['diabetes', 'generic', [900, 1000, 0, 20]],
+])('the coverage example %s, with insulin as a %s drug', (example, tier, expected) => {
+  const copay = (dollars) => terms('no', { copay: dollars });
+  const plan = {
+    limits: { deductible: 7500, outOfPocketLimit: 12000 },
+    benefits: {
+      'primary-care': copay(50),
+      specialist: copay(100),
+      'physical-therapy': copay(50),
+      'generic-drugs': copay(25),
+      insulin: tier === 'generic' ? copay(25) : terms('first', { copay: 50 }),
+      other: terms('first', { coinsurance: 0.5 }),
+      'over-the-counter': { covered: false },
+    },
+  };
+  const cost = priceCare(plan, [examples[example]]);
+  const asFiled = (cents) =>
+    cents < 100_00 ? Math.round(cents / 10_00) * 10 : Math.round(cents / 100_00) * 100;
+  expect([cost.deductible, cost.copay, cost.coinsurance, cost.notCovered].map(asFiled)).toEqual(expected);
 });
 
 const anyUse = (services) =>

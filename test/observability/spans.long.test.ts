@@ -2,7 +2,7 @@ import { expect, test } from 'bun:test';
 import { atEnd } from '../support/at-end.ts';
 import { scrape } from '../support/metrics.ts';
 import { newPlan, startPlanbase } from '../support/own-planbase.ts';
-import { until } from '../support/planbase.ts';
+import { call, until } from '../support/planbase.ts';
 
 interface Span {
   readonly traceId: string;
@@ -58,6 +58,19 @@ test('the trace of a write includes both projections', async () => {
   for (const span of findSpans(traceId)) {
     if (span !== request) expect(span).toMatchObject({ parentSpanId: request?.spanId });
   }
+});
+
+test('the trace of a quote has no income or care', async () => {
+  const traceId = newTraceId();
+  const people = [{ age: 40, care: [{ service: 'rare-condition', price: 10 }] }];
+  const quoted = await call('POST', '/v1/quotes', {
+    base: planbase.roles.api.url,
+    headers: { traceparent: `00-${traceId}-00f067aa0ba902b7-01` },
+    body: { county: '48201', income: 48271.93, people },
+  });
+  expect(quoted.status).toBe(200);
+  await until('the span has arrived', 30_000, async () => findSpans(traceId).length > 0);
+  expect(JSON.stringify(spans)).not.toMatch(/48271\.93|rare-condition/);
 });
 
 test('a burst of writes has spans for separate refreshes', async () => {
