@@ -122,6 +122,12 @@ export const feedSettings = {
     67_108_864,
     'size of the plan cache of an API process; 0 disables it',
   ),
+  marketBytes: setting(
+    'MARKET_BYTES',
+    integer(0, 16 * gib),
+    67_108_864,
+    'memory of an API process for the rates of counties, which quotes and lists with `county` use',
+  ),
   feedBytes: setting(
     'FEED_BYTES',
     integer(0, gib),

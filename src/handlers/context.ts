@@ -3,6 +3,7 @@ import type { Config } from '../config.ts';
 import type { Search } from '../es/client.ts';
 import { Failure } from '../lib/failure.ts';
 import type { SharedLimit } from '../limits/shared-limit.ts';
+import type { Markets } from '../markets/markets.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import type { Caller } from '../store/commit.ts';
 import type { Store } from '../store/connection.ts';
@@ -33,6 +34,7 @@ export interface Context extends Pick<Config, HandlerSettings> {
   /** Why this process refuses to use its engines; undefined while it does not refuse. */
   readonly identity: { readonly refusal: string | undefined };
   readonly feed: Feed;
+  readonly markets: Markets;
   readonly waits: Waits;
   readonly limits: Limits;
   /** Searches whose pages are being read. */

@@ -12,6 +12,8 @@ import { serveHealth } from '../lib/health.ts';
 import { SharedLimit } from '../limits/shared-limit.ts';
 import { IdentityGate } from '../maintenance/identity/identity-gate.ts';
 import { StoreIdentity } from '../maintenance/identity/store-identity.ts';
+import { Markets } from '../markets/markets.ts';
+import { measureMarkets } from '../metrics/markets.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { measureRequests } from '../metrics/requests.ts';
 import { measureCommits, measureRedis } from '../metrics/store.ts';
@@ -76,7 +78,9 @@ export async function runApi(
   const blocking = openBlocking(config, logger);
   const closing = new AbortController();
   const drained = new AbortController();
-  const followers = [cache, feed];
+  const markets = new Markets({ store, search, searchTimeoutMs: config.searchTimeoutMs }, config.marketBytes);
+  measureMarkets(metrics, markets);
+  const followers = [cache, feed, markets];
   const recentLimits = { runBytes: config.feedBytes, plansBytes: config.cacheBytes };
   const tail = new Tail({
     names,
@@ -106,6 +110,7 @@ export async function runApi(
       feed,
       feedHeartbeatMs: config.feedHeartbeatMs,
       feedSlowMs: config.feedSlowMs,
+      markets,
       waits: new Waits(store),
       limits,
       cursors,

@@ -45,6 +45,8 @@ const functions = {
   read_plan: 'no-writes',
   declare_market: '',
   read_market: 'no-writes',
+  market_state: 'no-writes',
+  unindexed: 'no-writes',
   bodies: 'no-writes',
   oldest_pending: 'allow-oom',
   trim: 'allow-oom',

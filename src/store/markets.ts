@@ -3,6 +3,7 @@ import type { MarketDeclaration } from '../plan/types.ts';
 import type { Store } from './connection.ts';
 import { asFailure, isConnectionFault, mapRedisErrors, outcomeUnknown, wasNeverSent } from './errors.ts';
 import { call } from './library.ts';
+import { isMemoryTight, refreshMemory } from './memory.ts';
 
 export type Declaration = MarketDeclaration;
 
@@ -21,11 +22,18 @@ export async function writeDeclaration(store: Store, name: MarketName, given: De
   const args = parts.flatMap((part) =>
     given[part] === undefined ? [] : [toField(name, part), JSON.stringify(given[part])],
   );
-  const number = await call(store, 'declare_market', name.org, ...args).catch((error: unknown) => {
+  await refreshMemory(store);
+  const tight = isMemoryTight(store.memory) ? '1' : '';
+  const answer = await call(store, 'declare_market', name.org, tight, ...args).catch((error: unknown) => {
     if (!isConnectionFault(error) || wasNeverSent(error)) throw asFailure(error);
     throw outcomeUnknown('It is safe to send the declaration again.', error);
   });
-  if (number !== '') return String(number);
+  if (answer === 'memory') {
+    const detail =
+      'The store is almost full, so declarations cannot grow. Delete plans or earlier declarations.';
+    throw new Failure('unavailable', detail, { retryAfterS: 30 });
+  }
+  if (answer !== 'limit') return String(answer);
   throw new Failure(
     'body-too-large',
     "An organization's market declarations are limited to 1,000 lists and 64 MiB. Remove those of earlier years by sending empty lists.",
@@ -33,14 +41,62 @@ export async function writeDeclaration(store: Store, name: MarketName, given: De
 }
 
 /** Returns the parts that are declared. Throws `Failure('unavailable')`. */
-export async function readDeclaration(store: Store, name: MarketName): Promise<Declaration> {
-  const fields = parts.map((part) => toField(name, part));
+export async function readDeclaration(
+  store: Store,
+  name: MarketName,
+  wanted: readonly (keyof Declaration)[] = parts,
+): Promise<Declaration> {
+  const fields = wanted.map((part) => toField(name, part));
   // The function returns JSON or null for each field.
   const texts = (await mapRedisErrors(call(store, 'read_market', name.org, ...fields))) as (string | null)[];
   return Object.fromEntries(
-    parts.flatMap((part, index) => {
+    wanted.flatMap((part, index) => {
       const text = texts[index];
       return text ? [[part, JSON.parse(text)]] : [];
     }),
   );
+}
+
+/** What decides whether markets in memory are current. */
+export interface MarketState {
+  /** The newest number that any write has had. */
+  readonly number: number;
+  readonly head: number;
+  /** The organization has no change after this revision. */
+  readonly newestChange: number;
+  /** The number of the organization's last declaration. */
+  readonly declarations: number;
+  /** Changes whenever the search index is replaced. */
+  readonly epoch: number;
+}
+
+/** `org` is undefined for all organizations. Throws `Failure('unavailable')`. */
+export async function readMarketState(store: Store, org: string | undefined): Promise<MarketState> {
+  // The function returns five numbers as strings.
+  const answer = (await mapRedisErrors(call(store, 'market_state', org ?? ''))) as string[];
+  const [number = 0, head = 0, newestChange = 0, declarations = 0, epoch = 0] = answer.map(Number);
+  return { number, head, newestChange, declarations, epoch };
+}
+
+const maxUnindexed = 100_000;
+
+/** Returns the plans whose current state the search index may lack. Throws `Failure('unavailable')`. */
+export async function readUnindexed(store: Store, org: string | undefined): Promise<Set<string>> {
+  const ids = new Set<string>();
+  // Between two pages, a doubted plan can become pending, a pending one can fail, and a failed one can be retried.
+  for (const set of ['doubted', 'failed', 'pending', 'failed']) {
+    let cursor = '0';
+    do {
+      const answer = await mapRedisErrors(call(store, 'unindexed', org ?? '', set, cursor));
+      // The function returns a cursor and a list of ids.
+      const [next, page] = answer as [string, string[]];
+      for (const id of page) ids.add(id);
+      if (ids.size > maxUnindexed) {
+        const detail = 'More than 100,000 plans are waiting to be indexed. Retry when there are fewer.';
+        throw new Failure('unavailable', detail, { retryAfterS: 30 });
+      }
+      cursor = next;
+    } while (cursor !== '0');
+  }
+  return ids;
 }

@@ -1,44 +1,33 @@
-/** Finds the plans that are sold anywhere in a county. Both functions throw like `readHits`. */
-import type { Query, Search } from '../client.ts';
-import { type PageBounds, readHits } from '../pages.ts';
-import { anyOf, ofOrg } from './clauses.ts';
+import type { Search } from '../client.ts';
+import { type Page, type PageBounds, readHits } from '../pages.ts';
+import { soldIn } from '../places.ts';
+import { ofOrg } from './clauses.ts';
 
-function soldIn(org: string, county: string): Query[] {
-  const query = anyOf([
-    { term: { 'premiums.places': county } },
-    { prefix: { 'premiums.places': `${county}/` } },
-  ]);
-  return [...ofOrg(org), { nested: { path: 'premiums', query, ignore_unmapped: true } }];
+interface CountyFilter {
+  readonly org: string | undefined;
+  readonly county: string;
+  readonly planYear: number | undefined;
 }
 
-/** Returns at most `bounds.limit` ids. */
-export async function findPlanIds(
+/** Finds the plans that are sold anywhere in a county. Throws like `readHits`. */
+export async function findCountyPlans(
   search: Search,
-  org: string,
-  county: string,
-  planYear: number,
+  { org, county, planYear }: CountyFilter,
   bounds: PageBounds,
-): Promise<string[]> {
-  const query = { bool: { filter: [...soldIn(org, county), { term: { planYear } }] } };
-  const { items } = await readHits(search, bounds, { index: search.names.plans, query, _source: false });
-  return items.flatMap(({ _id: id }) => id ?? []);
-}
-
-export async function findNewestYear(
-  search: Search,
-  org: string,
-  county: string,
-  bounds: Omit<PageBounds, 'limit'>,
-): Promise<number | undefined> {
-  const { items } = await readHits<{ readonly planYear?: number }>(
-    search,
-    { ...bounds, limit: 1 },
-    {
-      index: search.names.plans,
-      query: { bool: { filter: soldIn(org, county) } },
-      sort: [{ planYear: { order: 'desc', unmapped_type: 'integer' } }],
-      _source: ['planYear'],
-    },
-  );
-  return items[0]?._source?.planYear;
+): Promise<Page<{ readonly objectId: string; readonly planYear: number | undefined }>> {
+  const filter = [...ofOrg(org), soldIn(county), ...(planYear === undefined ? [] : [{ term: { planYear } }])];
+  const { items, more } = await readHits(search, bounds, {
+    index: search.names.plans,
+    query: { bool: { filter } },
+    // Stored fields, even the id alone, would have to be decompressed for each hit.
+    stored_fields: '_none_',
+    docvalue_fields: ['objectId', 'planYear'],
+  });
+  return {
+    items: items.map(({ fields = {} }) => ({
+      objectId: fields['objectId'][0],
+      planYear: fields['planYear']?.[0],
+    })),
+    more,
+  };
 }

@@ -1,17 +1,9 @@
-import type { Query, Search } from '../client.ts';
+import type { Search } from '../client.ts';
 import { type PageBounds, readHits } from '../pages.ts';
-import { anyOf, ofOrg } from './clauses.ts';
+import { soldIn } from '../places.ts';
+import { ofOrg } from './clauses.ts';
 
 const maxYears = 20;
-
-/** Matches plans that are sold in a county or in a part of it. */
-const soldIn = (county: string): Query => ({
-  nested: {
-    path: 'premiums',
-    query: anyOf([{ term: { 'premiums.places': county } }, { prefix: { 'premiums.places': `${county}/` } }]),
-    ignore_unmapped: true,
-  },
-});
 
 interface YearsAggregation {
   readonly doc_count: number;

@@ -19,6 +19,7 @@ export const declareMarket: Handlers<Context>['declareMarket'] = async (request,
   const { params, query, principal, body } = request;
   const org = chooseOrg(context, principal, query.org);
   const token = await writeDeclaration(context.store, { ...params, org }, body);
+  context.markets.noteDeclaration(org, token);
   return { status: 204, headers: { 'change-token': token } };
 };
 

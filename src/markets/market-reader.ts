@@ -1,0 +1,71 @@
+import type { Market } from '../plan/market.ts';
+import type { RateCard } from '../plan/rate-card.ts';
+import type { MarketName } from '../store/markets.ts';
+import { CountyCards } from './county-cards.ts';
+import { CountyYears } from './county-years.ts';
+import type { Entry } from './entry.ts';
+import { type Holding, stillLoading } from './holding.ts';
+import { StateDeclaration } from './state-declaration.ts';
+
+/** The first load after a large import reads every plan that is not indexed yet. It goes on after this time. */
+const maxLoadWaitMs = 20_000;
+
+interface ReaderDeps {
+  readonly holding: Holding;
+  /** The number of the organization's last declaration. */
+  readonly declarations: number;
+  readonly acquireSlot: (() => Disposable) | undefined;
+  readonly onLoaded: () => void;
+}
+
+/** Reads one organization's markets for one request. Every method throws `Failure`. */
+export class MarketReader {
+  readonly #deps: ReaderDeps;
+
+  constructor(deps: ReaderDeps) {
+    this.#deps = deps;
+  }
+
+  /** Returns the years of the plans that are sold in a county, newest first. Those without a year have `noYear`. */
+  async years(county: string): Promise<number[]> {
+    return (await this.#get(`years ${county}`, () => new CountyYears(county))).list();
+  }
+
+  async cards(county: string, planYear: number): Promise<readonly RateCard[]> {
+    const create = () => new CountyCards(this.#deps.holding.cards, county, planYear);
+    return (await this.#get(`cards ${county} ${planYear}`, create)).list();
+  }
+
+  async market(name: MarketName, county: string): Promise<Market> {
+    const declaration = await this.#declaration(name);
+    return declaration.toMarket(county, await this.cards(county, name.planYear));
+  }
+
+  /** Returns the declared counties of a ZIP code. */
+  async countiesOf(name: MarketName, zipCode: string): Promise<readonly string[] | undefined> {
+    return (await this.#declaration(name)).countiesOf(zipCode);
+  }
+
+  /** A new declaration changes the key, and the former entry ages out. */
+  #declaration(name: MarketName): Promise<StateDeclaration> {
+    const key = `declaration ${name.state} ${name.planYear} ${this.#deps.declarations}`;
+    return this.#get(key, () => new StateDeclaration(name));
+  }
+
+  async #get<Kind extends Entry>(key: string, create: () => Kind): Promise<Kind> {
+    // The first word of a key determines the kind of its entry.
+    return (this.#deps.holding.find(key) ?? (await this.#load(key, create))) as Kind;
+  }
+
+  async #load(key: string, create: () => Entry): Promise<Entry> {
+    const { holding, acquireSlot, onLoaded } = this.#deps;
+    using _slot = acquireSlot?.();
+    const late = Promise.withResolvers<never>();
+    const timer = setTimeout(() => late.reject(stillLoading()), maxLoadWaitMs);
+    try {
+      return await Promise.race([holding.load(key, create, onLoaded), late.promise]);
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+}

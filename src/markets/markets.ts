@@ -1,0 +1,226 @@
+import { Failure } from '../lib/failure.ts';
+import { type PlanCard, toPlanCard } from '../plan/rate-card.ts';
+import type { Plan } from '../plan/types.ts';
+import type { Follower } from '../store/cache/follower.ts';
+import type { Recent } from '../store/cache/recent.ts';
+import type { StreamEntry } from '../store/feed/stream.ts';
+import { type MarketState, readMarketState } from '../store/markets.ts';
+import { checkChangeToken } from '../store/reads.ts';
+import type { Change, Engines } from './entry.ts';
+import { Holding } from './holding.ts';
+import { MarketReader } from './market-reader.ts';
+import { toSale } from './sale.ts';
+
+/*
+ * The markets that an API process keeps in memory.
+ *
+ * Every entry shows the plans as they were at the tail's position. A load registers with the tail first, then reads,
+ * and ends only when the tail has caught up with what it read. After that, the tail changes single plans in place.
+ *
+ * Before memory answers, Redis is asked for the organization's newest change, and the tail must reach it. That check is
+ * skipped only if there was one within `checkEveryMs` that covers the caller's token and this process's own writes. So
+ * without Redis, or with a stalled tail, there is no answer rather than an old one.
+ *
+ * Everything is dropped when the tail is lost (a gap, a failover, a restore) or the index has been replaced.
+ */
+
+const checkEveryMs = 100;
+const maxTailWaitMs = 5_000;
+const sweepEveryMs = 10_000;
+/** Longer than any request that may still use the holding. */
+const maxUnusedMs = 600_000;
+
+interface Tenant {
+  readonly org: string | undefined;
+  readonly holding: Holding;
+  /** What Redis answered to the last check, and when that was sent. */
+  state: MarketState | undefined;
+  checkedMs: number;
+  usedMs: number;
+  /** The number of the last declaration that this process has written. */
+  declared: number;
+}
+
+export class Markets implements Follower {
+  readonly #engines: Engines;
+  readonly maxBytes: number;
+  /** The key `undefined` stands for the plans of all organizations, which admins can list. */
+  readonly #tenants = new Map<string | undefined, Tenant>();
+  /** Undefined while the tail is lost. */
+  #position: number | undefined;
+  readonly #waiters = new Set<() => void>();
+  #sweptMs = 0;
+  loads = 0;
+  evictions = 0;
+
+  constructor(engines: Engines, maxBytes: number) {
+    this.#engines = engines;
+    this.maxBytes = maxBytes;
+  }
+
+  get bytes(): number {
+    let bytes = 0;
+    for (const { holding } of this.#tenants.values()) bytes += holding.bytes;
+    return bytes;
+  }
+
+  /**
+   * Returns a reader whose answers include every write up to `token`.
+   *
+   * @param acquireSlot is called while the reader waits for a load
+   * @throws {Failure} `unavailable`, or `malformed-parameter` for a token that no write has had
+   */
+  async open(
+    org: string | undefined,
+    token: string | undefined,
+    acquireSlot?: () => Disposable,
+  ): Promise<MarketReader> {
+    const tenant = this.#tenants.get(org) ?? this.#addTenant(org);
+    tenant.usedMs = performance.now();
+    let { state } = tenant;
+    if (
+      state === undefined ||
+      tenant.usedMs - tenant.checkedMs >= checkEveryMs ||
+      Math.max(Number(token ?? 0), tenant.declared) > state.number ||
+      this.#engines.store.cache?.isBehind
+    ) {
+      state = await this.#check(tenant);
+      if (Number(token ?? 0) > state.number) await checkChangeToken(this.#engines.store, token);
+    }
+    const onLoaded = () => {
+      this.loads += 1;
+      this.#trim();
+    };
+    return new MarketReader({
+      holding: tenant.holding,
+      declarations: state.declarations,
+      acquireSlot,
+      onLoaded,
+    });
+  }
+
+  /** Makes the next answer include a declaration that this process has written. */
+  noteDeclaration(org: string, token: string): void {
+    const tenant = this.#tenants.get(org);
+    if (tenant !== undefined) tenant.declared = Math.max(tenant.declared, Number(token));
+  }
+
+  reset(): void {
+    this.#position = undefined;
+    for (const tenant of this.#tenants.values()) {
+      tenant.holding.clear();
+      tenant.checkedMs = Number.NEGATIVE_INFINITY;
+      tenant.declared = 0;
+    }
+  }
+
+  restart({ position }: Recent): void {
+    // Loads that began while the tail was lost have missed changes.
+    this.reset();
+    this.#advance(position);
+  }
+
+  apply(entry: StreamEntry): void {
+    const holdings = [entry.org, undefined]
+      .flatMap((org) => this.#tenants.get(org)?.holding ?? [])
+      .filter((holding) => !holding.isIdle || holding.bytes > 0);
+    if (holdings.length > 0) {
+      try {
+        const change = toChange(entry);
+        for (const holding of holdings) holding.apply(change);
+      } catch (error) {
+        // One damaged plan must not stop the tail, which the cache and the feed need, too.
+        this.#engines.store.logger.error({ err: error, plan: entry.plan }, 'markets dropped');
+        for (const holding of holdings) holding.clear();
+      }
+      this.#trim();
+    }
+    this.#advance(entry.revision);
+  }
+
+  confirm(nowMs: number): void {
+    if (nowMs - this.#sweptMs < sweepEveryMs) return;
+    this.#sweptMs = nowMs;
+    for (const { org, holding, usedMs } of this.#tenants.values()) {
+      holding.expire(nowMs);
+      if (holding.isIdle && nowMs - usedMs > maxUnusedMs) this.#tenants.delete(org);
+    }
+  }
+
+  #addTenant(org: string | undefined): Tenant {
+    const holding = new Holding(this.#engines, org, () => this.#check(tenant));
+    const tenant: Tenant = { org, holding, state: undefined, checkedMs: 0, usedMs: 0, declared: 0 };
+    this.#tenants.set(org, tenant);
+    return tenant;
+  }
+
+  async #check(tenant: Tenant): Promise<MarketState> {
+    const sentMs = performance.now();
+    const position = this.#position ?? 0;
+    const state = await readMarketState(this.#engines.store, tenant.org);
+    // Redis has lost writes, and the tail is about to notice.
+    if (state.head < position) throw notCurrent();
+    await this.#untilDelivered(state.newestChange);
+    if (sentMs < tenant.checkedMs) return state;
+    if (tenant.state !== undefined && tenant.state.epoch !== state.epoch) tenant.holding.clear();
+    tenant.state = state;
+    tenant.checkedMs = sentMs;
+    return state;
+  }
+
+  async #untilDelivered(revision: number): Promise<void> {
+    const isDelivered = () => this.#position !== undefined && this.#position >= revision;
+    if (isDelivered()) return;
+    const { promise, resolve, reject } = Promise.withResolvers<void>();
+    const waiter = () => {
+      if (isDelivered()) resolve();
+    };
+    const timer = setTimeout(() => reject(notCurrent()), maxTailWaitMs);
+    this.#waiters.add(waiter);
+    try {
+      await promise;
+    } finally {
+      clearTimeout(timer);
+      this.#waiters.delete(waiter);
+    }
+  }
+
+  #advance(position: number): void {
+    this.#position = position;
+    for (const waiter of this.#waiters) waiter();
+  }
+
+  /** Takes memory from the organization that has the most, so that none can push out a smaller one. */
+  #trim(): void {
+    while (this.bytes > this.maxBytes) {
+      let largest: Holding | undefined;
+      let most = 0;
+      for (const { holding } of this.#tenants.values()) {
+        const { bytes } = holding;
+        if (bytes > most) [largest, most] = [holding, bytes];
+      }
+      // If it has only a running load, the end of that load frees the memory.
+      if (largest === undefined || !largest.evict()) return;
+      this.evictions += 1;
+    }
+  }
+}
+
+const notCurrent = (): Failure =>
+  new Failure('unavailable', 'A recent write that the answer must include is not visible yet. Retry.', {
+    retryAfterS: 1,
+  });
+
+/** Makes the card only if a market needs it. */
+function toChange({ plan: id, body }: StreamEntry): Change {
+  const plan: Plan | undefined = body === undefined ? undefined : JSON.parse(body);
+  let card: PlanCard | undefined;
+  return {
+    id,
+    sale: toSale(plan),
+    get card() {
+      card ??= plan && toPlanCard(plan);
+      return card;
+    },
+  };
+}
