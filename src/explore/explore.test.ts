@@ -65,8 +65,8 @@ test('finds services of both kinds by the beginnings of words', () => {
     ],
   } as unknown as Plan;
   expect(findServices(plan, 'care prim').map(toPrice)).toEqual(['$30 copay']);
-  expect(findServices(plan, 'physicals').map(toPrice)).toEqual(['Free']);
-  expect(findServices(plan, 'baby').map(toPrice)).toEqual(['Free after the deductible']);
+  expect(findServices(plan, 'physicals').map(toPrice)).toEqual(['No charge']);
+  expect(findServices(plan, 'baby').map(toPrice)).toEqual(['No charge after deductible']);
   for (const words of ['xray', 'X-rays', 'x ray', 'medica atencion']) {
     expect(findServices(plan, words).map(toPrice)).toEqual(['$80']);
   }
