@@ -5,17 +5,15 @@ import { CliError, throwUnreachable } from '../local/cli-error.ts';
 import { sendCommand } from '../local/engines/redis.ts';
 import type { MainJobDeps } from '../local/main-job.ts';
 import { readClaim } from '../local/token.ts';
-import { type Line, readLines } from '../src/json/lines.ts';
+import { readLines } from '../src/json/lines.ts';
 import type { Names } from '../src/names.ts';
 import type { Plan } from '../src/plan/types.ts';
-import { openPlanFiles } from '../src/plan-files/open-plan-files.ts';
-import type { UnreadableCell } from '../src/plan-files/sheets/row.ts';
+import { openFiles } from '../src/plan-files/layouts.ts';
 import { describe } from '../src/plan-files/sheets/unreadable.ts';
 import plan from '../test/fixtures/plan.json' with { type: 'json' };
 import { exampleState, exampleYears, listBenchmarkPlans, makeExampleMarket } from './examples/market.ts';
 import { sendAll } from './import/send-all.ts';
 import { type Answer, maxLineBytes, Sender } from './import/sender.ts';
-import { toLines } from './import/table-import.ts';
 
 const connectMs = 5_000;
 
@@ -25,27 +23,26 @@ export const exampleQuestion = '/v1/plans?planYear=2026&county=48201&age=40&meta
 /** A request for `POST /v1/quotes` that these plans answer. */
 export const exampleQuote = { zipCode: '77004', income: 30_000, people: [{ age: 34 }], limit: 3 };
 
-/** Reads the example plans, for the organisation in the token. */
-async function openExamples({ instance, token, print }: Pick<MainJobDeps, 'instance' | 'token' | 'print'>) {
+/** Reads the example plans, for the organization in the token. */
+async function readTablePlans({ instance, token }: Pick<MainJobDeps, 'instance' | 'token'>): Promise<Plan[]> {
   const files = ['plans.csv', 'premiums.csv'].map((name) => Bun.file(join(instance.root, 'examples', name)));
-  const readPlans = await openPlanFiles(files);
-  if (readPlans === undefined) throw new CliError(`examples/plans.csv is no table.`);
-  const report = (cell: UnreadableCell): never => {
-    throw new CliError(describe(cell));
-  };
-  const plans = () => readPlans(readClaim(token, 'org'), report, () => {}, undefined);
-  return toLines({ plans, report, readStored: undefined, rules: undefined }, 0, print);
-}
-
-async function readTablePlans(reading: Parameters<typeof openExamples>[0]): Promise<Plan[]> {
-  const lines = await Array.fromAsync(await openExamples(reading));
-  return lines.map(({ bytes }) => JSON.parse(new TextDecoder().decode(bytes)));
+  const opened = await openFiles(files);
+  if (opened === undefined) throw new CliError('examples/plans.csv is not a table.');
+  const plans: Plan[] = [];
+  for await (const item of opened.read({ org: readClaim(token, 'org') })) {
+    if (item.kind === 'cell') throw new CliError(describe(item.cell));
+    if (item.kind !== 'plan') continue;
+    const { plan: converted, cells } = item.plan.convert();
+    if (cells[0] !== undefined) throw new CliError(describe(cells[0]));
+    if (converted !== undefined) plans.push(converted);
+  }
+  return plans;
 }
 
 /** Returns whether a store has plans that are no examples, of any organisation. */
 export async function hasOwnPlans(
   { redisUrl, names }: { readonly redisUrl: string; readonly names: Names },
-  reading: Parameters<typeof openExamples>[0],
+  reading: Pick<MainJobDeps, 'instance' | 'token'>,
 ): Promise<boolean> {
   const market = makeExampleMarket(readClaim(reading.token, 'org'));
   const all = [plan, ...market, ...(await readTablePlans(reading))];
@@ -62,7 +59,7 @@ type Target = Omit<MainJobDeps, 'elasticsearchUrl'>;
 
 /** Writes the plans of examples/plans.csv that do not exist yet. Throws a CliError if the API fails. */
 export async function writeExamples(target: Target, signal: AbortSignal): Promise<void> {
-  await writeNew('examples/plans.csv', await openExamples(target), target, signal);
+  await writeNew('examples/plans.csv', await readTablePlans(target), target, signal);
 }
 
 /**
@@ -83,8 +80,7 @@ export async function writeExampleMarket(target: Target, signal: AbortSignal): P
       body: { benchmarkPlans: listBenchmarkPlans(plans, year) },
     });
   }
-  const body = new Blob(plans.map((each) => `${JSON.stringify(each)}\n`));
-  await writeNew('fictional market', readLines(body.stream().getReader(), maxLineBytes), target, signal);
+  await writeNew('fictional market', plans, target, signal);
 }
 
 /** Deletes the example plans that nobody has changed, withdraws their declarations, and says what it did. */
@@ -138,10 +134,12 @@ async function send(
 
 async function writeNew(
   source: string,
-  lines: AsyncIterator<Line>,
+  plans: readonly Plan[],
   { apiUrl, token, print }: Target,
   signal: AbortSignal,
 ): Promise<void> {
+  const body = new Blob(plans.map((each) => `${JSON.stringify(each)}\n`));
+  const lines = readLines(body.stream().getReader(), maxLineBytes);
   const answers: Answer[] = [];
   await sendAll(new Sender(lines, (_, answer) => answers.push(answer)), {
     target: { url: apiUrl, existing: 'keep' },

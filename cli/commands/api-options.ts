@@ -21,6 +21,7 @@ export function openApi(
 ): Api {
   return {
     url: (values.url ?? toEndpoints(instance, env).apiUrl).replace(/\/$/, ''),
+    renewable: values.token === undefined,
     async newToken() {
       const { org } = values;
       const request = { ...defaultTokenRequest, ...(org && { org }) };

@@ -125,7 +125,7 @@ async function mainJob(
   try {
     const token = await fetchToken(instance, env);
     const names = new Names(env['NAME_PREFIX'] || undefined);
-    const isOwn = await hasOwnPlans({ redisUrl, names }, { instance, token, print });
+    const isOwn = await hasOwnPlans({ redisUrl, names }, { instance, token });
     if (isOwn && (await read({ url: apiUrl, token }, examplePath)) === undefined) {
       console.log(`\nThe store has plans, so no examples were written.\n\n${addresses(instance, env)}`);
       return 0;

@@ -1,4 +1,5 @@
 import { CliError, throwUnreachable } from '../../local/cli-error.ts';
+import { unlessAborted } from '../../local/interrupt.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
 import { PlanFile } from './read-plans.ts';
 import { maxLineBytes, readReason } from './sender.ts';
@@ -7,7 +8,11 @@ import { maxLineBytes, readReason } from './sender.ts';
 export interface Api {
   readonly url: string;
   readonly newToken: () => Promise<string>;
+  /** Whether `newToken` can replace an expired token. */
+  readonly renewable: boolean;
 }
+
+const retryDelaysMs = [250, 500, 1_000, 2_000, 4_000, 8_000];
 
 /** Sends a GET request. Throws a CliError unless it succeeds, or has one of the expected statuses. */
 export async function get(
@@ -15,14 +20,32 @@ export async function get(
   path: string,
   signal: AbortSignal,
   expected: readonly number[] = [],
+  otherHeaders: Readonly<Record<string, string>> = {},
 ): Promise<Response> {
-  const headers = { authorization: `Bearer ${await newToken()}` };
+  const headers = { authorization: `Bearer ${await newToken()}`, ...otherHeaders };
   const response = await fetch(url + path, { headers, signal }).catch((cause) => {
     signal.throwIfAborted();
     return throwUnreachable(url, cause);
   });
   if (response.ok || expected.includes(response.status)) return response;
   throw new CliError(`${url}${path} responded ${response.status}: ${await readReason(response)}`);
+}
+
+/** Sends a PATCH request that is safe to repeat, again during short outages. Throws a CliError if nothing responds. */
+export async function patch(api: Api, path: string, value: unknown, signal: AbortSignal): Promise<Response> {
+  const body = JSON.stringify(value);
+  for (let attempt = 0; ; attempt++) {
+    const delayMs = retryDelaysMs[attempt];
+    const headers = { authorization: `Bearer ${await api.newToken()}`, 'content-type': 'application/json' };
+    try {
+      const response = await fetch(api.url + path, { method: 'PATCH', headers, body, signal });
+      if (delayMs === undefined || ![429, 502, 503, 504].includes(response.status)) return response;
+    } catch (cause) {
+      signal.throwIfAborted();
+      if (delayMs === undefined) throwUnreachable(api.url, cause);
+    }
+    await unlessAborted(signal, Bun.sleep(delayMs));
+  }
 }
 
 /** Yields the lines of an export without its marks. Throws a CliError if it is incomplete. */

@@ -70,11 +70,15 @@ const api = Bun.serve({
       const lines = stored().map(({ revision, body }) => `{"revision":${revision},"plan":${body}}\n`);
       return new Response(`${lines.join('')}{"token":"1.1","complete":true}\n`);
     }
+    // Like a version without market declarations.
+    if (pathname.startsWith('/v1/markets/')) return Response.json({}, { status: 404 });
     const [, plan = '', revision] = /^\/v1\/plans\/(.+)\/revisions(?:\/(\d+))?$/.exec(pathname) ?? [];
     if (plan !== '') {
       const revisions = history.get(decodeURIComponent(plan)) ?? [];
       const toOperation = ({ actor }: Stored) => (actor === 'repair' ? 'repair' : 'replace');
-      const items = revisions.map((each) => ({ operation: toOperation(each), actor: each.actor })).reverse();
+      const items = revisions
+        .map((each) => ({ operation: toOperation(each), actor: each.actor, revision: each.revision }))
+        .reverse();
       if (revision === undefined) return Response.json({ items });
       const found = revisions.find((each) => each.revision === Number(revision));
       if (found === undefined) return Response.json({}, { status: 404 });
@@ -360,6 +364,15 @@ test('an export changes only what was edited since, whoever has changed the rest
   expect(copays()).toEqual(['Scan 95', 'Scan review 35']);
 });
 
+test('the same export can be edited and imported again and again', async () => {
+  await run(prices('$30', '$90'));
+  const [{ revision }] = stored();
+  for (const copay of [35, 40, 30]) {
+    expect(await run(prices(`$${copay}`, '$90', revision), '--replace')).toMatchObject({ code: 0 });
+    expect(copays()).toEqual(['Scan 90', `Scan review ${copay}`]);
+  }
+});
+
 test('an export of the newest revision replaces it, whoever has written that', async () => {
   const revision = await changeAs('ann', prices('$30', '$90'));
   expect(await run(prices('$35', '$90', revision), '--replace')).toMatchObject({ code: 0 });
@@ -472,6 +485,25 @@ test('an interrupted import continues, but starts again for another organisation
   const { output } = await run(undefined, '--replace', '--overwrite');
   expect(output).toContain('Resuming after line 1.');
   expect(listIds()).toContain('example.com:R:2026');
+});
+
+test('an API without market declarations gets the plans', async () => {
+  const silver =
+    'plan,planYear,planType,state,metalLevel,validFrom,deductible,benefit,covered\nP,2026,PPO,TX,Silver,2026-01-01,0,X-ray,yes';
+  const { code, output } = await run(silver, '--whole-market');
+  expect([code, output]).toEqual([0, expect.stringContaining('has no market declarations')]);
+  expect(stored()).toHaveLength(1);
+});
+
+test('--state takes only the plans of these states from a table', async () => {
+  const rows = ['TX', 'OK', 'NM'].map((state) => `${state}1,2026,PPO,${state},2026-01-01,0,X-ray,yes`);
+  const text = ['plan,planYear,planType,state,validFrom,deductible,benefit,covered', ...rows].join('\n');
+  expect(await run(text, '--state', 'texas,NM')).toMatchObject({ code: 0 });
+  expect(bodies().map(({ state }) => state)).toEqual(['TX', 'NM']);
+  expect(await run(text, '--state', 'WY')).toMatchObject({
+    code: 1,
+    output: 'The files have no plans for WY.\n',
+  });
 });
 
 test('--out converts without an API', async () => {

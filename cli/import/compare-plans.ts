@@ -3,12 +3,12 @@ import type { Line } from '../../src/json/lines.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import { describeChanges } from '../../src/plan/describe.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import type { Decision } from '../../src/plan-files/decide.ts';
-import { readNewest } from '../../src/plan-files/revisions.ts';
+import { describeDeclaration } from '../../src/plan-files/declarations.ts';
+import type { Step } from '../../src/plan-files/steps.ts';
 import type { ExportedPlans } from './exported-plans.ts';
 import { explain } from './failures.ts';
+import { describeNote } from './report.ts';
 import { maxLineBytes } from './sender.ts';
-import { describeNote } from './table-import.ts';
 
 /** What an import would do with a plan or a line. */
 interface Comparison {
@@ -39,15 +39,19 @@ export async function printComparisons(
       console.log(`  ${toPrintable(detail)}`);
   };
   for await (const comparison of comparisons) list(comparison);
-  for (const objectId of stored.listMissing()) list({ kind: 'missing', text: objectId });
+  for (const objectId of await stored.listMissing()) list({ kind: 'missing', text: objectId });
   const summary = Object.entries(counts).map(([kind, count]) => `${count} ${kind}`);
   console.log(summary.join('  '));
   return isWhole ? 0 : 1;
 }
 
 /** Compares the plans of tables. */
-export async function* compareDecisions(decisions: AsyncIterable<Decision>): AsyncGenerator<Comparison> {
-  for await (const { kind, objectId, plan, former, notes } of decisions) {
+export async function* compareSteps(steps: AsyncIterable<Step>): AsyncGenerator<Comparison> {
+  for await (const step of steps) {
+    if (step.kind === 'declaration')
+      console.error(toPrintable(`Would declare for ${describeDeclaration(step.declaration)}.`));
+    if (step.kind !== 'decision') continue;
+    const { kind, objectId, plan, former, notes } = step.decision;
     const { planName } = former ?? plan ?? {};
     yield {
       kind,
@@ -64,24 +68,31 @@ export async function* compareLines(
   stored: ExportedPlans,
 ): AsyncGenerator<Comparison> {
   for await (const { number, bytes } of lines) {
-    const read = readLine(bytes, maxLineBytes);
-    if ('refused' in read) {
-      yield { kind: 'invalid', text: `line ${number}: ${explain(read.refused.body)}` };
+    const line = readPlanLine(bytes);
+    if ('problem' in line) {
+      yield { kind: 'invalid', text: `line ${number}: ${line.problem}` };
       continue;
     }
-    const { plan: objectId, base, body } = read.document;
-    if (body === '') {
-      yield { kind: stored.compareDeletion(objectId, Number(base)), text: objectId };
+    const { objectId, revision, plan } = line;
+    if (plan === undefined) {
+      yield { kind: await stored.compareDeletion(objectId, revision), text: objectId };
       continue;
     }
-    // `readLine` has checked it.
-    const plan = JSON.parse(body) as Plan;
-    const found = stored.find(objectId, plan);
+    const found = await stored.find(objectId, plan);
     if (found === undefined) yield { kind: 'new', text: objectId };
     else if (found.isSame) yield { kind: 'unchanged', text: objectId };
     else {
-      const former = await readNewest(stored.read, objectId, found.revision);
+      const former = await stored.revisions.readNewest(objectId, found.revision);
       yield { kind: 'changed', text: objectId, changes: describeChanges(former.plan, plan) };
     }
   }
+}
+
+/** Reads a line as the API does. A line that deletes a plan has no `plan`. */
+export function readPlanLine(bytes: Uint8Array | undefined) {
+  const read = readLine(bytes, maxLineBytes);
+  if ('refused' in read) return { problem: explain(read.refused.body) };
+  const { plan: objectId, base, body } = read.document;
+  // `readLine` has checked it.
+  return { objectId, revision: Number(base), plan: body === '' ? undefined : (JSON.parse(body) as Plan) };
 }

@@ -1,10 +1,8 @@
 import { canonical } from '../../src/json/canonical.ts';
-import { splitVariant } from '../../src/plan/id.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import type { PremiumKeys } from '../../src/plan-files/cms/premiums.ts';
-import type { StoredKeys } from '../../src/plan-files/cms/stored-premiums.ts';
 import type { StoredPlans } from '../../src/plan-files/decide.ts';
-import { type ReadApi, readRevision } from '../../src/plan-files/revisions.ts';
+import type { StoredPlan } from '../../src/plan-files/layout.ts';
+import { Revisions } from '../../src/plan-files/revisions.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import { type Api, get, readExport } from './api.ts';
 
@@ -14,77 +12,86 @@ interface Stored {
   readonly revision: number;
   readonly hash: number | bigint;
   readonly series: string | undefined;
-  readonly keys: PremiumKeys | undefined;
+  /** Undefined for a plan of another organization. */
+  readonly summary: StoredPlan | undefined;
   isFound: boolean;
 }
 
-/** All plans of an API, of which it keeps only hashes. */
+/** All plans of an API, of which it keeps little more than hashes. Reads them when they are first needed. */
 export class ExportedPlans implements StoredPlans {
   readonly #api: Api;
   readonly #signal: AbortSignal;
-  readonly #plans = new Map<string, Stored>();
+  readonly #org: string | undefined;
   readonly #series = new Set<string | undefined>();
+  #plans: Promise<ReadonlyMap<string, Stored>> | undefined;
 
-  private constructor(api: Api, signal: AbortSignal) {
+  readonly revisions = new Revisions(async (path, changeToken) => {
+    // With 400, no plan can have such an id: the import will say so.
+    const response =
+      changeToken === undefined
+        ? await get(this.#api, path, this.#signal, [400, 404])
+        : await get(this.#api, path, this.#signal, [404, 503], { 'change-token': changeToken });
+    return response.ok ? await response.json() : undefined;
+  });
+
+  /** @param org whose plans `list` yields; an operator's export has those of all organizations */
+  constructor(api: Api, signal: AbortSignal, org?: string) {
     this.#api = api;
     this.#signal = signal;
+    this.#org = org;
   }
 
-  static async read(api: Api, signal: AbortSignal): Promise<ExportedPlans> {
-    const stored = new ExportedPlans(api, signal);
-    for await (const line of readExport(api, signal, '&hasRevisions=true')) {
-      const { revision, plan } = JSON.parse(new TextDecoder().decode(line)) as Schemas['PlanAtRevision'];
-      stored.#plans.set(plan.objectId, {
-        revision,
-        hash: hash(plan),
-        series: toSeries(plan),
-        keys: toPremiumKeys(plan),
-        isFound: false,
-      });
-    }
-    return stored;
-  }
-
-  find(objectId: string, plan: Plan | undefined) {
-    const stored = this.#plans.get(objectId);
+  async find(objectId: string, plan: Plan | undefined) {
+    const stored = (await this.#load()).get(objectId);
     if (plan !== undefined) this.#series.add(toSeries(plan));
     if (stored === undefined) return undefined;
     stored.isFound = true;
     return { revision: stored.revision, isSame: plan !== undefined && stored.hash === hash(plan) };
   }
 
-  findAny(objectIds: readonly string[]) {
-    return objectIds.find((objectId) => this.#plans.has(objectId));
+  async findAny(objectIds: readonly string[]) {
+    const plans = await this.#load();
+    return objectIds.find((objectId) => plans.has(objectId));
   }
 
-  /** Returns the plans that come from the files of CMS. */
-  listKeys(): readonly StoredKeys[] {
-    return [...this.#plans].flatMap(([objectId, { keys }]) => (keys === undefined ? [] : { objectId, keys }));
-  }
-
-  readRevision(objectId: string, revision: number): Promise<Plan | undefined> {
-    return readRevision(this.read, objectId, revision);
+  async *list(): AsyncGenerator<StoredPlan> {
+    for (const { summary } of (await this.#load()).values()) if (summary !== undefined) yield summary;
   }
 
   /** Returns what happens to a plan if a line deletes this revision of it. */
-  compareDeletion(objectId: string, revision: number): 'deleted' | 'kept' | 'unchanged' {
-    const stored = this.#plans.get(objectId);
-    if (stored === undefined) return 'unchanged';
-    stored.isFound = true;
-    return stored.revision === revision ? 'deleted' : 'kept';
+  async compareDeletion(objectId: string, revision: number): Promise<'deleted' | 'kept' | 'unchanged'> {
+    const found = await this.find(objectId, undefined);
+    if (found === undefined) return 'unchanged';
+    return found.revision === revision ? 'deleted' : 'kept';
   }
 
   /** Returns stored plans that the file lacks, although it has others of their series. */
-  listMissing(): readonly string[] {
-    return [...this.#plans].flatMap(([objectId, { series, isFound }]) =>
+  async listMissing(): Promise<readonly string[]> {
+    return [...(await this.#load())].flatMap(([objectId, { series, isFound }]) =>
       isFound || series === undefined || !this.#series.has(series) ? [] : [objectId],
     );
   }
 
-  readonly read: ReadApi = async (path) => {
-    const response = await get(this.#api, path, this.#signal, [404]);
-    return response.ok ? await response.json() : undefined;
-  };
+  #load(): Promise<ReadonlyMap<string, Stored>> {
+    this.#plans ??= this.#readAll();
+    return this.#plans;
+  }
+
+  async #readAll(): Promise<ReadonlyMap<string, Stored>> {
+    const plans = new Map<string, Stored>();
+    for await (const line of readExport(this.#api, this.#signal, '&hasRevisions=true')) {
+      const { revision, plan } = JSON.parse(new TextDecoder().decode(line)) as Schemas['PlanAtRevision'];
+      const summary = plan._org === this.#org ? summarize(plan) : undefined;
+      plans.set(plan.objectId, {
+        revision,
+        hash: hash(plan),
+        series: toSeries(plan),
+        summary,
+        isFound: false,
+      });
+    }
+    return plans;
+  }
 }
 
 const hash = (plan: Plan): number | bigint => Bun.hash(canonical(plan));
@@ -95,16 +102,7 @@ function toSeries({ _org, planYear, state, issuer, attributes }: Plan): string |
   return JSON.stringify([_org, planYear, state, issuer, attributes?.['source']]);
 }
 
-/** Returns what finds the premiums of a plan, as the import of the CMS files has stored it. */
-function toPremiumKeys({ planYear, state = '', attributes = {} }: Plan): PremiumKeys | undefined {
-  const { hiosPlanId, serviceAreaId } = attributes;
-  if (hiosPlanId === undefined || serviceAreaId === undefined) return undefined;
-  const { standardId } = splitVariant(hiosPlanId);
-  return {
-    year: String(planYear),
-    state,
-    standardId,
-    issuer: hiosPlanId.slice(0, 5),
-    serviceArea: serviceAreaId,
-  };
+function summarize({ objectId, planYear, state, market, attributes }: Plan): StoredPlan {
+  // Absent properties are undefined here, which readers treat alike.
+  return { objectId, planYear, state, market, attributes } as StoredPlan;
 }

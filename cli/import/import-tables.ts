@@ -1,89 +1,105 @@
 import { CliError } from '../../local/cli-error.ts';
 import { unlessAborted } from '../../local/interrupt.ts';
 import { readClaim } from '../../local/token.ts';
+import { exitCodes } from '../../src/commands/command.ts';
+import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
-import { toPrintable } from '../../src/lib/printable.ts';
-import type { ReadPlans } from '../../src/plan-files/open-plan-files.ts';
-import type { UnreadableCell } from '../../src/plan-files/sheets/row.ts';
-import type { Api } from './api.ts';
+import type { Decision, Rules } from '../../src/plan-files/decide.ts';
+import type { Declaration } from '../../src/plan-files/declarations.ts';
+import type { PlanFiles } from '../../src/plan-files/layouts.ts';
+import { readSteps, type Step, type StepOptions } from '../../src/plan-files/steps.ts';
+import { Declarer } from './declarer.ts';
 import { ExportedPlans } from './exported-plans.ts';
-import { decideAll, type TableImport, toLines } from './table-import.ts';
-import type { ConvertedTable } from './transfer.ts';
-import { UnreadableCells } from './unreadable-cells.ts';
+import { toLines, writeLines } from './lines.ts';
+import type { ImportOptions } from './options.ts';
+import { Report } from './report.ts';
+import { transfer } from './transfer.ts';
 
-/** Options of the command. */
-interface Options {
-  readonly org?: string | undefined;
-  readonly replace: boolean;
-  readonly overwrite: boolean;
-  readonly strict: boolean;
-  readonly 'dry-run': boolean;
-  readonly 'remove-missing': boolean;
-}
-
-/** Where the plans go. */
-interface Targets {
-  /** Writes them to a file; undefined if they go to the API. */
-  readonly convert: ((lines: ReturnType<typeof toLines>) => Promise<number>) | undefined;
-  readonly send: (table: ConvertedTable) => Promise<number>;
-}
-
-/**
- * Imports the plans of tables. Returns the exit code.
- *
- * @param path to which the names of the reports are added
- */
+/** Prints, writes or sends the plans of tables. Returns the exit code. */
 export async function importTables(
-  readPlans: ReadPlans,
-  path: string,
-  options: Options,
-  api: Api,
-  signal: AbortSignal,
-  { convert, send }: Targets,
+  files: PlanFiles,
+  paths: readonly string[],
+  options: ImportOptions,
 ): Promise<number> {
-  const cells = new UnreadableCells(`${path}.unreadable.ndjson`);
+  const { api, signal, out, states } = options;
   const org = options.org ?? readClaim(await api.newToken().catch(suggestOrg), 'org');
-  const isDryRun = options['dry-run'];
-  const mayReplace = convert === undefined && (options.replace || isDryRun);
-  const subject = mayReplace && !options.overwrite ? readClaim(await api.newToken(), 'sub') : undefined;
-  let stored: Promise<ExportedPlans> | undefined;
-  const readStored = () => (stored ??= ExportedPlans.read(api, signal));
-  const said = new Set<string>();
-  const note = (text: string): void => {
-    // Files may be read twice.
-    if (!said.has(text)) console.error(toPrintable(text));
-    said.add(text);
+  const stored = new ExportedPlans(api, signal, org);
+  const mayReplace = out === undefined && (options.replace || options.dryRun);
+  const reading: StepOptions = {
+    org,
+    states,
+    needsPlan: options.planInEveryRow,
+    scope: options.wholeMarket ? 'whole' : options.extract ? 'extract' : 'listed',
+    isConfirmed: options.confirmValues ?? false,
+    stored: out === undefined ? stored : undefined,
+    rules: mayReplace ? await readRules(options) : undefined,
   };
-  const report = (cell: UnreadableCell) => cells.add(cell);
-  const table: TableImport = {
-    plans: () =>
-      readPlans(org, report, note, mayReplace ? async () => (await readStored()).listKeys() : undefined),
-    report,
-    readStored: convert === undefined ? readStored : undefined,
-    rules: mayReplace ? { subject, removesMissing: options['remove-missing'] } : undefined,
-  };
-  const work = async (): Promise<number> => {
+  const bar = new ProgressBar();
+  const report = new Report(`${paths[0]}.unreadable.ndjson`, bar, !options.dryRun);
+  const read = () => report.watch(readSteps(files, reading));
+  let code = 0;
+  try {
     if (options.strict) {
-      for await (const _ of decideAll(table)) signal.throwIfAborted();
-      if (cells.count > 0) return 1;
+      for await (const _ of read()) signal.throwIfAborted();
+      if (report.hasCells) return 1;
     }
-    if (convert !== undefined) return await convert(toLines(table, 0, note));
-    if (!isDryRun) {
-      const conversion = [org, subject, options['remove-missing'] && 'remove-missing'].filter(
-        (each) => typeof each === 'string',
-      );
-      return await send({ conversion, lines: (offset, say) => toLines(table, offset, say) });
+    if (out !== undefined) await writeLines(toLines(takeDecisions(read())), out, signal);
+    else if (options.dryRun) {
+      // Loads the validators, which would delay every command.
+      const { compareSteps, printComparisons } = await import('./compare-plans.ts');
+      code = await unlessAborted(signal, printComparisons(compareSteps(read()), stored));
+    } else {
+      const conversion = JSON.stringify([org, [...(states ?? [])], reading.isConfirmed, reading.rules]);
+      code = await send(read(), conversion, paths, options, bar);
     }
-    // Loads the validators, which would delay every command.
-    const { compareDecisions, printComparisons } = await import('./compare-plans.ts');
-    const comparisons = compareDecisions(decideAll(table));
-    return await unlessAborted(signal, printComparisons(comparisons, await readStored()));
-  };
-  const code = await work();
-  for (const text of cells.describe()) console.error(toPrintable(text));
-  return cells.count > 0 ? code || 1 : code;
+  } finally {
+    report.end();
+    bar.end();
+  }
+  return code === 0 && report.hasFaults ? 1 : code;
+}
+
+async function send(
+  steps: AsyncIterable<Step>,
+  conversion: string,
+  paths: readonly string[],
+  options: ImportOptions,
+  bar: ProgressBar,
+): Promise<number> {
+  const declarer = new Declarer(options.api, options.signal, bar);
+  const declarations: Declaration[] = [];
+  async function* decisions(): AsyncGenerator<Decision> {
+    for await (const step of steps) {
+      if (step.kind === 'decision') yield step.decision;
+      else if (step.kind === 'withdrawal') await declarer.withdraw(step.declaration);
+      else if (step.kind === 'declaration') declarations.push(step.declaration);
+    }
+  }
+  try {
+    const code = await transfer(paths, options, bar, { decisions: decisions(), conversion });
+    if (code !== exitCodes.interrupted) await declarer.declare(declarations);
+    return code;
+  } finally {
+    declarer.warnIfWithdrawn();
+  }
+}
+
+async function* takeDecisions(steps: AsyncIterable<Step>): AsyncGenerator<Decision> {
+  for await (const step of steps) if (step.kind === 'decision') yield step.decision;
+}
+
+async function readRules({ api, overwrite = false, removeMissing = false }: ImportOptions): Promise<Rules> {
+  const rules = { overwrites: overwrite, removesMissing: removeMissing };
+  const token = await api.newToken();
+  try {
+    return { ...rules, subject: readClaim(token, 'sub') };
+  } catch (error) {
+    // --overwrite also works with a token that the command cannot read.
+    if (overwrite) return { ...rules, subject: undefined };
+    throw error;
+  }
 }
 
 function suggestOrg(cause: unknown): never {
-  throw new CliError(`${toReason(cause)} Or name the organisation of the plans by --org.`, { cause });
+  throw new CliError(`${toReason(cause)} Or name the plans' organization with --org.`, { cause });
 }

@@ -27,7 +27,7 @@ export function openJournal(
   instance: Instance,
   paths: readonly string[],
   target: Omit<Target, 'token'>,
-  conversion: readonly string[],
+  conversion: string | undefined,
 ) {
   const [real = '', ...others] = paths.map((path) => realpathSync(path));
   const identity = JSON.stringify([
@@ -35,7 +35,7 @@ export function openJournal(
     target.url,
     target.existing,
     ...others.flatMap(identify),
-    ...conversion,
+    ...(conversion === undefined ? [] : [conversion]),
   ]);
   const folder = join(instance.top, 'imports');
   const name = createHash('sha256').update(real).digest('hex').slice(0, 32);

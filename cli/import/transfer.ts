@@ -1,12 +1,15 @@
 import { statSync } from 'node:fs';
 import type { Instance } from '../../local/instance.ts';
-import { ProgressBar } from '../../src/commands/progress-bar.ts';
+import type { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { type Line, readLines } from '../../src/json/lines.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
+import type { Decision } from '../../src/plan-files/decide.ts';
 import { userPath } from '../user-path.ts';
 import { resolveExchanges } from './exchange.ts';
 import { Failures } from './failures.ts';
 import { beginning, openJournal, type Position } from './journal.ts';
+import { toLines } from './lines.ts';
+import type { ImportOptions } from './options.ts';
 import { openSource, PlanFile, warnIfCut } from './read-plans.ts';
 import { type Connection, sendAll } from './send-all.ts';
 import { type Answer, maxLineBytes, Sender } from './sender.ts';
@@ -15,23 +18,23 @@ const saveEveryMs = 1_000;
 
 type Transfer = ReturnType<typeof openTransfer>;
 
-/** The plans of a table, as lines that begin after the given number of plans. */
-export interface ConvertedTable {
-  /** @param say gets what will not be as the file says */
-  lines(offset: number, say: (text: string) => void): AsyncGenerator<Line, void, undefined>;
+/** The plans of tables. */
+interface ConvertedTable {
+  readonly decisions: AsyncIterable<Decision>;
   /** What the plans depend on besides the files. */
-  readonly conversion: readonly string[];
+  readonly conversion: string;
 }
 
 /** Opens an import with its progress. Without a path, it reads standard input. */
-export function openTransfer(
+function openTransfer(
   instance: Instance,
   paths: readonly string[],
   target: { readonly url: string; readonly existing: 'keep' | 'replace' },
+  bar: ProgressBar,
   table: ConvertedTable | undefined,
 ) {
   const [path] = paths;
-  const conversion = table?.conversion ?? [];
+  const conversion = table?.conversion;
   const journal = path === undefined ? undefined : openJournal(instance, paths, target, conversion);
   const begin = journal?.position ?? beginning;
   const failures = new Failures(
@@ -40,7 +43,6 @@ export function openTransfer(
     table !== undefined,
   );
   const total = path === undefined || table !== undefined ? undefined : statSync(path).size;
-  const bar = new ProgressBar();
   if (begin.lines > 0) bar.say(`Resuming after line ${begin.lines}.`);
 
   let position: Position = begin;
@@ -67,20 +69,15 @@ export function openTransfer(
     savedAtMs = performance.now();
     journal?.save(position);
   };
-  let notes = 0;
-  const say = (text: string): void => {
-    notes += 1;
-    bar.say(toPrintable(text));
-  };
   const plans = new PlanFile(openSource(path), begin.offset, maxLineBytes);
   return {
     isResumable: journal !== undefined,
-    bar,
     failures,
     plans,
-    sender: new Sender(table?.lines(begin.offset, say) ?? plans.lines(), onAnswer),
-    /** The number of plans that are not as the file says. */
-    notes: () => notes,
+    sender: new Sender(
+      table === undefined ? plans.lines() : toLines(table.decisions, begin.offset),
+      onAnswer,
+    ),
     position: () => position,
     /** Counts lines that had failed, and then had these outcomes. */
     recount(resolved: readonly string[]): void {
@@ -95,8 +92,8 @@ export function openTransfer(
       };
     },
     close(finished: boolean): void {
-      // The notes have said why nothing was sent.
-      if (position.lines > 0 || notes === 0) bar.say(describe());
+      // For tables, the report says why nothing was sent.
+      if (position.lines > 0 || table === undefined) bar.say(describe());
       bar.end();
       if (finished) journal?.remove();
       else journal?.save(position);
@@ -105,27 +102,38 @@ export function openTransfer(
 }
 
 /** Sends all plans, and says what failed. Returns the exit code. */
-export async function transferAll(transfer: Transfer, options: Omit<Connection, 'say'>): Promise<number> {
-  const { bar, sender, failures, plans, position, close } = transfer;
-  const connection = { ...options, say: (text: string) => bar.say(text) };
+export async function transfer(
+  paths: readonly string[],
+  { instance, api, signal, replace }: ImportOptions,
+  bar: ProgressBar,
+  table?: ConvertedTable,
+): Promise<number> {
+  const target = { url: api.url, existing: replace ? 'replace' : 'keep' } as const;
+  const opened = openTransfer(instance, paths, target, bar, table);
+  const { sender, failures, plans, position, close } = opened;
+  const connection: Connection = {
+    ...api,
+    signal,
+    target: { ...target, isStrict: table !== undefined },
+    say: (text) => bar.say(toPrintable(text)),
+  };
   let finished = false;
   try {
     finished = await sendAll(sender, connection);
-    if (finished && options.target.existing === 'replace')
-      finished = await resolveFailed(transfer, connection);
+    if (finished && replace) finished = await resolveFailed(opened, connection);
   } finally {
     close(finished);
   }
   if (!finished) {
-    console.error(transfer.isResumable ? 'Interrupted. Run the command again to resume.' : 'Interrupted.');
+    console.error(opened.isResumable ? 'Interrupted. Run the command again to resume.' : 'Interrupted.');
     return 130;
   }
-  if (sender.token !== undefined)
+  if (sender.token !== undefined && position().lines > 0)
     console.error(`To find these plans at once, send the header Change-Token: ${sender.token}.`);
   const { failed = 0 } = position().outcomes;
   for (const reason of failures.reasons) console.error(toPrintable(reason));
   if (failed > 0) console.error(`${failed} lines failed. See ${failures.path}.`);
-  return warnIfCut(plans) || failed > 0 || transfer.notes() > 0 ? 1 : 0;
+  return warnIfCut(plans) || failed > 0 ? 1 : 0;
 }
 
 /**

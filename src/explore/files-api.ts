@@ -2,7 +2,8 @@ import { canonical } from '../json/canonical.ts';
 import { ExplainedError } from '../lib/explained-error.ts';
 import type { Plan } from '../plan/types.ts';
 import type { StoredPlans } from '../plan-files/decide.ts';
-import { type ReadApi, readRevision, toRevisionsPath } from '../plan-files/revisions.ts';
+import { type Declaration, toMarketPath } from '../plan-files/declarations.ts';
+import { Revisions, toPlanPath } from '../plan-files/revisions.ts';
 import type { components } from '../routes/generated/types.ts';
 import { type Claims, readClaims } from './claims.ts';
 
@@ -65,12 +66,21 @@ export class FilesApi {
     }
   }
 
-  /** Reads a path; undefined if there is nothing. */
-  async get<Body>(path: string): Promise<Body | undefined> {
-    const { body } = await this.request(path, async (response) => ({
+  /** Reads a path; undefined if the response has one of the expected error statuses. */
+  async get<Body>(path: string, init?: RequestInit, expected?: readonly number[]): Promise<Body | undefined> {
+    const read = async (response: Response) => ({
       body: response.ok ? ((await response.json()) as Body) : undefined,
-    }));
-    return body;
+    });
+    return (await this.request(path, read, init, expected)).body;
+  }
+
+  async declare({ market, body }: Declaration): Promise<void> {
+    const init = {
+      method: 'PATCH',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify(body),
+    };
+    await this.request(toMarketPath(market), async ({ ok }) => ok, init, []);
   }
 
   /**
@@ -105,8 +115,12 @@ async function readReason(response: Response): Promise<string> {
 /** Reads only the plans that a file has. */
 export class SinglePlans implements StoredPlans {
   readonly #api: FilesApi;
-  readonly #revisions = new Map<string, number>();
-  #isHistoryBehind = false;
+
+  readonly revisions = new Revisions((path, changeToken) =>
+    changeToken === undefined
+      ? this.#api.get(path, {}, [400, 404])
+      : this.#api.get(path, { headers: { 'change-token': changeToken } }, [404, 503]),
+  );
 
   constructor(api: FilesApi) {
     this.#api = api;
@@ -114,7 +128,7 @@ export class SinglePlans implements StoredPlans {
 
   async find(objectId: string, plan: Plan | undefined) {
     const found = await this.#api.request(
-      `/v1/plans/${encodeURIComponent(objectId)}`,
+      toPlanPath(objectId),
       async (response) => ({
         revision: toRevision(response.headers.get('etag')),
         stored: response.ok ? await response.text() : undefined,
@@ -124,7 +138,6 @@ export class SinglePlans implements StoredPlans {
       [400, 404],
     );
     if (found.stored === undefined) return undefined;
-    this.#revisions.set(objectId, found.revision);
     return { revision: found.revision, isSame: plan !== undefined && found.stored === canonical(plan) };
   }
 
@@ -132,32 +145,5 @@ export class SinglePlans implements StoredPlans {
     const query = new URLSearchParams(objectIds.map((objectId) => ['objectId', objectId]));
     const page = await this.#api.get<Schemas['PlanPage']>(`/v1/plans?${query}`);
     return page?.items[0]?.objectId;
-  }
-
-  readonly read: ReadApi = (path) => this.#api.get(path);
-
-  /**
-   * People edit and import the same file again and again. So if only they have changed a plan since, the file counts as a
-   * copy of the newest revision.
-   */
-  async readRevision(objectId: string, revision: number) {
-    const newest = this.#revisions.get(objectId);
-    const items = newest === undefined ? [] : await this.#listRevisions(objectId, newest);
-    const at = items.findIndex((each) => each.revision === revision);
-    const isOwn = at > 0 && items.slice(0, at).every(({ actor }) => actor === this.#api.claims.sub);
-    const base = isOwn ? newest : undefined;
-    return readRevision(this.read, objectId, base ?? revision);
-  }
-
-  /** Lists revisions, including `newest`. Returns none while the history lags: it could lack a colleague's change. */
-  async #listRevisions(objectId: string, newest: number): Promise<Schemas['RevisionPage']['items']> {
-    if (this.#isHistoryBehind) return [];
-    const read = async (response: Response) => {
-      // Waiting again for each further plan would take too long.
-      if (response.status === 503) this.#isHistoryBehind = true;
-      return response.ok ? ((await response.json()) as Schemas['RevisionPage']).items : [];
-    };
-    const headers = { 'change-token': String(newest) };
-    return await this.#api.request(toRevisionsPath(objectId), read, { headers }, [404, 503]);
   }
 }

@@ -6,7 +6,7 @@ import { Changed, toCount } from './parts.tsx';
 
 /** What files would change, what they would not, and the buttons to apply it. */
 export function Review({ checked, state }: { readonly checked: Checked; readonly state: FilesState }) {
-  const { plans, cells, notes } = checked;
+  const { plans, cells, gaps, notes, declarations } = checked;
   const written = plans.filter(({ kind }) => kind === 'new' || kind === 'changed');
   const noted = plans.filter((plan) => plan.notes.length > 0);
   return (
@@ -33,6 +33,15 @@ export function Review({ checked, state }: { readonly checked: Checked; readonly
               </ul>
             </section>
           )}
+          {gaps.length > 0 && (
+            <section class="card part side note" aria-labelledby="gaps">
+              <h2 id="gaps">Missing from the files</h2>
+              <ul>
+                <Long of={gaps}>{(gap) => <li key={gap}>{gap}</li>}</Long>
+              </ul>
+            </section>
+          )}
+          {declarations.length > 0 && <Markets checked={checked} state={state} />}
           {notes.length > 0 && (
             <section class="card part side" aria-labelledby="notes">
               <h2 id="notes">About the file</h2>
@@ -45,7 +54,7 @@ export function Review({ checked, state }: { readonly checked: Checked; readonly
           )}
         </div>
       </div>
-      {checked.writes > 0 && <Apply state={state} writes={checked.writes} />}
+      {checked.writes + declarations.length > 0 && <Apply state={state} writes={checked.writes} />}
     </>
   );
 }
@@ -125,6 +134,24 @@ function Noted({ plans, state }: { readonly plans: readonly CheckedPlan[]; reado
   );
 }
 
+/** What is declared along with the plans. A tax credit is only right if the market is whole. */
+function Markets({ checked, state }: { readonly checked: Checked; readonly state: FilesState }) {
+  const canChange = state.doing === undefined && state.saved === undefined;
+  return (
+    <section class="card part side" aria-labelledby="markets">
+      <h2 id="markets">Used for quotes</h2>
+      <ul>
+        <Long of={checked.declarations}>{(text) => <li key={text}>{text}.</li>}</Long>
+      </ul>
+      {canChange && checked.declaresWholeMarket && (
+        <button type="button" onClick={() => check(state.files, { ...state.rules, isExtract: true })}>
+          These files are only part of the market
+        </button>
+      )}
+    </section>
+  );
+}
+
 /** Ignores the second half of a double click, which was meant for the button that was there before. */
 const once =
   (act: () => void) =>
@@ -152,18 +179,18 @@ function Apply({ state, writes }: { readonly state: FilesState; readonly writes:
       ) : (
         <>
           {!isStarted && <span class="wide">Nothing is saved yet. You can undo it afterwards.</span>}
-          {(!isStarted || saved.left > 0) && (
+          {(!isStarted || !saved.isComplete) && (
             <button type="button" class="go push" disabled={doing !== undefined} onClick={save}>
-              {isStarted ? 'Continue' : `Apply to ${toCount(writes, 'plan')}`}
+              {isStarted ? 'Continue' : writes === 0 ? 'Apply' : `Apply to ${toCount(writes, 'plan')}`}
             </button>
           )}
           {/* What is in doubt could not be undone. */}
-          {isStarted && !isUndone && saved.saved > 0 && error === undefined && (
+          {isStarted && !isUndone && (saved.saved > 0 || writes === 0) && error === undefined && (
             <button type="button" class="push" disabled={doing !== undefined} onClick={once(undo)}>
               Undo
             </button>
           )}
-          {isUndone && saved?.left === 0 && (
+          {isUndone && saved?.isComplete && (
             <button type="button" class="push" onClick={() => check(files, rules)}>
               Check the file again
             </button>

@@ -6,7 +6,7 @@ import { readToken } from './session.ts';
 
 type Rules = Omit<Parameters<Tasks['check']>[0], 'files'>;
 
-const cautious: Rules = { overwrites: false, removesMissing: false };
+const cautious: Rules = { overwrites: false, removesMissing: false, isExtract: false, isConfirmed: false };
 
 /** How far the files are. It belongs to the page, not to a view, so nothing is lost when people look at another one. */
 export interface FilesState {

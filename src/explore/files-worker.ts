@@ -6,15 +6,17 @@ import { toReason } from '../lib/error-reason.ts';
 import { ExplainedError } from '../lib/explained-error.ts';
 import { findChanges, onlyOrder } from '../plan/describe.ts';
 import type { Plan } from '../plan/types.ts';
-import { type Decision, decide, type Note } from '../plan-files/decide.ts';
-import { openPlanFiles } from '../plan-files/open-plan-files.ts';
+import { type Decision, isWritten, type Note } from '../plan-files/decide.ts';
+import { type Declaration, describeDeclaration } from '../plan-files/declarations.ts';
+import { openFiles } from '../plan-files/layouts.ts';
 import { describe } from '../plan-files/sheets/unreadable.ts';
-import type { StatedPlan } from '../plan-files/stated-plan.ts';
+import { readSteps } from '../plan-files/steps.ts';
 import { type PlanAtRevision, PlanTable } from '../plan-files/table/plan-table.ts';
 import type { components } from '../routes/generated/types.ts';
 import { describeRevisions, type Line } from './changes.ts';
 import { FilesApi, SignedOutError, SinglePlans, toRevision } from './files-api.ts';
-import { type Saved, Saving, Writes } from './files-writes.ts';
+import { compareMarkets } from './files-markets.ts';
+import { type MarketWrites, type Saved, Saving, Writes } from './files-writes.ts';
 
 /** How the page asks, and what it gets. */
 export interface Tasks {
@@ -25,6 +27,10 @@ export interface Tasks {
     readonly overwrites: boolean;
     /** Whether services that a file lacks are removed. */
     readonly removesMissing: boolean;
+    /** Whether CMS files are only part of a market. */
+    readonly isExtract: boolean;
+    /** Whether implausible values are correct. */
+    readonly isConfirmed: boolean;
   }): Checked;
   /** Writes what `check` has found, or what is left of it. */
   save(given: object): Saved;
@@ -47,7 +53,12 @@ export interface Checked {
   readonly writes: number;
   readonly unchanged: number;
   readonly cells: readonly string[];
+  /** What is missing from the result. */
+  readonly gaps: readonly string[];
   readonly notes: readonly string[];
+  /** What would be declared about markets. */
+  readonly declarations: readonly string[];
+  readonly declaresWholeMarket: boolean;
 }
 
 export interface Downloaded {
@@ -69,42 +80,55 @@ export type Response =
   | { readonly progress: number }
   | { readonly result?: unknown; readonly error?: string; readonly isSignedOut?: boolean };
 
-/** Browsers have few connections to a server. */
-const maxConcurrent = 6;
 const say = (response: Response) => postMessage(response);
 const onProgress = (progress: number) => say({ progress });
 let saving: Saving | undefined;
+let formerMarkets: MarketWrites | undefined;
 
 async function check(api: FilesApi, given: Parameters<Tasks['check']>[0]): Promise<Checked> {
-  const readPlans = await openPlanFiles(given.files);
-  if (readPlans === undefined)
-    throw new ExplainedError('This is no table. Choose a workbook, a CSV file or the files of CMS.');
-  const org = api.claims.org ?? (await findOrg(api));
-  const { sub: subject = '' } = api.claims;
-  const stored = new SinglePlans(api);
-  const rules = { subject: given.overwrites ? undefined : subject, removesMissing: given.removesMissing };
+  const files = await openFiles(given.files);
+  if (files === undefined)
+    throw new ExplainedError('This is not a table. Choose a workbook, a CSV file or CMS Public Use Files.');
+  const { overwrites, removesMissing } = given;
+  const steps = readSteps(files, {
+    org: api.claims.org ?? (await findOrg(api)),
+    scope: given.isExtract ? 'extract' : 'listed',
+    isConfirmed: given.isConfirmed,
+    stored: new SinglePlans(api),
+    rules: { subject: api.claims.sub ?? '', overwrites, removesMissing },
+  });
   const writes = new Writes();
-  const [plans, cells, notes]: [CheckedPlan[], string[], Set<string>] = [[], [], new Set()];
+  const plans: CheckedPlan[] = [];
+  const cells: string[] = [];
+  const texts = { gap: new Set<string>(), note: new Set<string>() };
+  const markets = { withdrawal: [] as Declaration[], declaration: [] as Declaration[] };
   let count = 0;
-  const found = readPlans(
-    org,
-    (cell) => cells.push(describe(cell)),
-    (note) => notes.add(note),
-  );
-  for await (const group of inGroups(found)) {
-    for (const decision of await Promise.all(group.map((stated) => decide(stated, stored, rules)))) {
-      cells.push(...decision.cells.map(describe));
-      const isWritten = decision.kind === 'new' || decision.kind === 'changed';
+  for await (const step of steps) {
+    if (step.kind === 'cell') cells.push(describe(step.cell));
+    else if (step.kind === 'gap' || step.kind === 'note') texts[step.kind].add(step.text);
+    else if (step.kind !== 'decision') markets[step.kind].push(step.declaration);
+    else {
+      const { decision } = step;
       const { objectId, label, plan, revision = 0, former } = decision;
-      if (isWritten) writes.add({ objectId, label, revision, plan, former });
+      cells.push(...decision.cells.map(describe));
+      if (isWritten(decision)) writes.add({ objectId, label, revision, plan, former });
       if (decision.kind !== 'unchanged' || decision.notes.length > 0) plans.push(toChecked(decision));
+      onProgress(++count);
     }
-    count += group.length;
-    onProgress(count);
   }
-  saving = new Saving(api, writes, true);
-  const unchanged = count - plans.filter(({ kind }) => kind !== 'unchanged').length;
-  return { plans, writes: writes.count, unchanged, cells, notes: [...notes] };
+  const { apply, undo } = await compareMarkets(api, markets.withdrawal, markets.declaration);
+  saving = new Saving(api, writes, true, apply);
+  formerMarkets = undo;
+  return {
+    plans,
+    writes: writes.count,
+    unchanged: count - plans.filter(({ kind }) => kind !== 'unchanged').length,
+    cells,
+    gaps: [...texts.gap],
+    notes: [...texts.note],
+    declarations: apply.after.map(describeDeclaration),
+    declaresWholeMarket: apply.after.some(({ body }) => body.benchmarkPlans !== undefined),
+  };
 }
 
 function toChecked({ kind, objectId, plan, former, notes }: Decision): CheckedPlan {
@@ -118,17 +142,6 @@ function listLines(from: Plan, to: Plan): Line[] {
   const [lines = []] = describeRevisions(to, [changes]);
   if (changes.length === 0) return [{ name: onlyOrder }];
   return isComplete ? lines : [...lines, { name: 'And more' }];
-}
-
-async function* inGroups(plans: AsyncIterable<StatedPlan>): AsyncGenerator<readonly StatedPlan[]> {
-  let group: StatedPlan[] = [];
-  for await (const plan of plans) {
-    group.push(plan);
-    if (group.length < maxConcurrent) continue;
-    yield group;
-    group = [];
-  }
-  yield group;
 }
 
 /** Returns the organisation whose plans the caller sees, if the token does not name it. */
@@ -171,7 +184,7 @@ async function run({ name, given, connection }: Request): Promise<unknown> {
   if (name === 'check') return await check(api, given);
   if (name === 'download') return await download(api, given);
   if (saving === undefined) throw new ExplainedError('There is nothing to save.');
-  if (name === 'undo') saving = new Saving(api, saving.undo, false);
+  if (name === 'undo') saving = new Saving(api, saving.undo, false, formerMarkets);
   return await saving.run(onProgress);
 }
 

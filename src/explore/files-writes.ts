@@ -1,4 +1,5 @@
 import type { Plan } from '../plan/types.ts';
+import type { Declaration } from '../plan-files/declarations.ts';
 import type { components } from '../routes/generated/types.ts';
 import { type FilesApi, toRevision } from './files-api.ts';
 
@@ -19,6 +20,14 @@ export interface Saved {
   readonly refused: readonly { readonly label: string; readonly reason: string }[];
   /** Plans that were not tried, because somebody has stopped it. */
   readonly left: number;
+  /** Whether the markets are declared, too. */
+  readonly isComplete: boolean;
+}
+
+/** What is sent about markets before the plans, and after them. */
+export interface MarketWrites {
+  readonly before: readonly Declaration[];
+  readonly after: readonly Declaration[];
 }
 
 /** Less than the API processes at a time, because the answers are read only after a whole batch was sent. */
@@ -62,6 +71,8 @@ export class Saving {
   readonly #api: FilesApi;
   readonly #writes: Writes;
   readonly #isStrict: boolean;
+  readonly #before: Declaration[];
+  readonly #after: Declaration[];
   readonly #refused: Saved['refused'][number][] = [];
   readonly undo = new Writes();
   #saved = 0;
@@ -69,10 +80,17 @@ export class Saving {
   isStopped = false;
 
   /** @param isStrict as in `FilesApi.import`: what was stored before must remain possible */
-  constructor(api: FilesApi, writes: Writes, isStrict: boolean) {
+  constructor(
+    api: FilesApi,
+    writes: Writes,
+    isStrict: boolean,
+    markets: MarketWrites = { before: [], after: [] },
+  ) {
     this.#api = api;
     this.#writes = writes;
     this.#isStrict = isStrict;
+    this.#before = [...markets.before];
+    this.#after = [...markets.after];
   }
 
   /** Writes what is left. Called again meanwhile, it returns the same result. */
@@ -85,9 +103,13 @@ export class Saving {
   }
 
   async #run(onSaved: (count: number) => void): Promise<Saved> {
+    await this.#declare(this.#before);
     while (!this.isStopped) {
       const batch = await this.#writes.first();
-      if (batch.length === 0) break;
+      if (batch.length === 0) {
+        await this.#declare(this.#after);
+        break;
+      }
       const answers = await this.#api.import(batch.map(toLine), this.#isStrict);
       this.#writes.remove();
       for (const [index, write] of batch.entries()) {
@@ -104,9 +126,18 @@ export class Saving {
     return this.result;
   }
 
+  /** Removes each declaration that was sent, so that `run` can continue after a failure. */
+  async #declare(queue: Declaration[]): Promise<void> {
+    for (const declaration of [...queue]) {
+      await this.#api.declare(declaration);
+      queue.shift();
+    }
+  }
+
   get result(): Saved {
     const done = this.#saved + this.#refused.length;
-    return { saved: this.#saved, refused: this.#refused, left: this.#writes.count - done };
+    const left = this.#writes.count - done;
+    return { saved: this.#saved, refused: this.#refused, left, isComplete: left + this.#after.length === 0 };
   }
 
   #refuse({ label }: Write, problem: Partial<components['schemas']['Problem']> = {}): void {

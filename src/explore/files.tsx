@@ -41,7 +41,7 @@ export function Files({ query }: { readonly query: URLSearchParams }) {
       <div class="drop card row">
         <span>
           {files.length === 0 ? (
-            'A workbook, a CSV table, or the files of CMS'
+            'A workbook, a CSV table, or CMS Public Use Files'
           ) : (
             <b>{files.map(({ name }) => name).join(', ')}</b>
           )}
@@ -53,7 +53,7 @@ export function Files({ query }: { readonly query: URLSearchParams }) {
             class="hide"
             type="file"
             multiple
-            accept=".xlsx,.csv,.tsv,.txt,.gz"
+            accept=".xlsx,.csv,.tsv,.txt,.gz,.zip"
             disabled={isSaving(state)}
             onChange={({ currentTarget }) => {
               check([...(currentTarget.files ?? [])]);
@@ -74,7 +74,8 @@ function toTitle({ doing, checked, saved, isUndone }: FilesState): string {
   if (checked === undefined) return 'Change plans with a file';
   if (saved !== undefined && doing === undefined)
     return `${toCount(saved.saved, 'plan')} ${isUndone ? 'undone' : 'saved'}`;
-  if (checked.writes === 0) return 'Nothing would change';
+  if (checked.writes === 0)
+    return checked.declarations.length === 0 ? 'Nothing would change' : 'No plan would change';
   const added = checked.plans.filter(({ kind }) => kind === 'new').length;
   const changed = checked.writes - added;
   const parts = [
@@ -95,7 +96,8 @@ function toStatus({ doing, progress = 0, checked, saved, error }: FilesState): s
     saved.refused.length > 0 ? `Not saved: ${toCount(saved.refused.length, 'plan')}, see below. ` : '';
   // Without an answer, some may be saved all the same.
   const most = error === undefined ? '' : 'at most ';
-  return refused + (saved.left > 0 ? `Left: ${most}${toCount(saved.left, 'plan')}.` : 'All done.');
+  if (saved.left > 0) return `${refused}Left: ${most}${toCount(saved.left, 'plan')}.`;
+  return refused + (saved.isComplete ? 'All done.' : 'The market is not declared yet.');
 }
 
 function Failure({ state: { error, isSignedOut, saved } }: { readonly state: FilesState }) {

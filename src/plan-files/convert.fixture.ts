@@ -1,8 +1,10 @@
 import { expect } from 'bun:test';
 import type { Plan } from '../plan/types.ts';
 import { checkPlan } from '../routes/generated/validators.js';
-import { openPlanFiles } from './open-plan-files.ts';
+import type { ReadOptions } from './layout.ts';
+import { openFiles } from './layouts.ts';
 import { describe } from './sheets/unreadable.ts';
+import type { StatedPlan } from './stated-plan.ts';
 
 /** Converts files. Returns valid plans, and what an import says about the files. */
 export async function convertFiles(files: Readonly<Record<string, string | Uint8Array>>, needsPlan = false) {
@@ -10,12 +12,24 @@ export async function convertFiles(files: Readonly<Record<string, string | Uint8
   const say = (text: string) => said.push(text);
   const plans: Plan[] = [];
   const named = Object.entries(files).map(([name, content]) => new File([content as BlobPart], name));
-  const readPlans = await openPlanFiles(named, needsPlan);
-  for await (const stated of readPlans?.('example.com', (cell) => say(describe(cell)), say) ?? []) {
-    const { plan, cells } = stated.convert();
+  const opened = await openFiles(named);
+  for await (const item of opened?.read({ org: 'example.com', needsPlan }) ?? []) {
+    if (item.kind === 'cell') say(describe(item.cell));
+    if (item.kind === 'gap' || item.kind === 'note') say(item.text);
+    if (item.kind !== 'plan') continue;
+    const { plan, cells } = item.plan.convert();
     for (const cell of cells) say(describe(cell));
     if (plan !== undefined) plans.push(plan);
   }
   for (const plan of plans) expect(checkPlan(plan)).toEqual([]);
   return { plans, said };
+}
+
+/** Returns the plans that files state. */
+export async function readStated(
+  files: readonly File[],
+  stored?: ReadOptions['stored'],
+): Promise<StatedPlan[]> {
+  const items = await Array.fromAsync((await openFiles(files))?.read({ org: 'example.com', stored }) ?? []);
+  return items.flatMap((item) => (item.kind === 'plan' ? item.plan : []));
 }

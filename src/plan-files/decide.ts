@@ -2,11 +2,10 @@ import { canonical } from '../json/canonical.ts';
 import { describePlace, describeValue, findChanges } from '../plan/describe.ts';
 import { mergePlans } from '../plan/merge.ts';
 import type { Plan } from '../plan/types.ts';
-import { type NewestPlan, type ReadApi, readNewest } from './revisions.ts';
+import type { StoredPlan } from './layout.ts';
+import type { NewestPlan, Revisions } from './revisions.ts';
 import type { UnreadableCell } from './sheets/row.ts';
 import type { StatedPlan } from './stated-plan.ts';
-
-type Eventually<Value> = Value | Promise<Value>;
 
 /** Finds what is stored of the plans of a table. */
 export interface StoredPlans {
@@ -14,12 +13,12 @@ export interface StoredPlans {
   find(
     objectId: string,
     plan: Plan | undefined,
-  ): Eventually<{ readonly revision: number; readonly isSame: boolean } | undefined>;
+  ): Promise<{ readonly revision: number; readonly isSame: boolean } | undefined>;
   /** Returns the id of one of these plans that is stored; undefined if none is. */
-  findAny(objectIds: readonly string[]): Eventually<string | undefined>;
-  readonly read: ReadApi;
-  /** Returns the plan at an earlier revision; undefined if it has none. */
-  readRevision(objectId: string, revision: number): Promise<Plan | undefined>;
+  findAny(objectIds: readonly string[]): Promise<string | undefined>;
+  /** Lists the organization's plans. Absent where that would take too long. */
+  list?(): AsyncIterable<StoredPlan>;
+  readonly revisions: Revisions;
 }
 
 /** What an import does with a plan of a table. */
@@ -38,7 +37,11 @@ export interface Decision {
   /** Cells that cannot be used. */
   readonly cells: readonly UnreadableCell[];
   readonly notes: readonly Note[];
+  /** What happens to the plan beyond what its own rows say. Unlike notes, these are not faults. */
+  readonly remarks?: readonly string[];
 }
+
+export const isWritten = ({ kind }: Decision): boolean => kind === 'new' || kind === 'changed';
 
 /** What is not as the file says. */
 export interface Note {
@@ -49,8 +52,10 @@ export interface Note {
 
 /** How an import changes stored plans. */
 export interface Rules {
-  /** The only person whose changes may be replaced; undefined for all. */
+  /** Who imports; undefined if that is unknown. */
   readonly subject: string | undefined;
+  /** Whether plans that somebody else has changed are changed, too. */
+  readonly overwrites: boolean;
   /** Whether services that the file lacks are removed. */
   readonly removesMissing: boolean;
 }
@@ -66,17 +71,33 @@ function listWithZeros({ objectId, id, planYear }: StatedPlan): readonly string[
 }
 
 /** Decides about a plan that is only written if it is new. */
-export async function decideNew(
-  stated: StatedPlan,
-  readStored: (() => Promise<StoredPlans>) | undefined,
-): Promise<Decision> {
+export async function decideNew(stated: StatedPlan, stored: StoredPlans | undefined): Promise<Decision> {
   const { plan, cells } = stated.convert();
-  const mayLackZeros = listWithZeros(stated).length > 0;
-  const stored = plan === undefined || mayLackZeros ? await readStored?.() : undefined;
+  const same = stated.revision === undefined ? undefined : await findUnedited(stated, plan, stored);
+  if (same !== undefined) {
+    const { objectId } = stated;
+    return { objectId, label: toLabel(objectId, same), kind: 'unchanged', plan: same, cells: [], notes: [] };
+  }
   const decision = await toNew(stated, plan, cells, stored);
   if (plan !== undefined || (await stored?.find(stated.objectId, plan)) === undefined) return decision;
   // A new plan would need more columns than this one.
   return { ...decision, kind: 'kept', cells: [], notes: [{ text: 'already stored', remedy: 'replace' }] };
+}
+
+/** Returns the stored plan if the file is an unedited export of it. A table may word prices and ages differently. */
+async function findUnedited(
+  stated: StatedPlan,
+  plan: Plan | undefined,
+  stored: StoredPlans | undefined,
+): Promise<Plan | undefined> {
+  const found = await stored?.find(stated.objectId, plan);
+  if (found === undefined || found.isSame) return undefined;
+  const former = await stored?.revisions.readPlan(stated.objectId, found.revision);
+  if (former === undefined) return undefined;
+  const { plan: said, cells } = stated.convert(former);
+  return cells.length === 0 && said !== undefined && canonical(said) === canonical(former)
+    ? former
+    : undefined;
 }
 
 async function toNew(
@@ -113,7 +134,8 @@ export async function decide(stated: StatedPlan, stored: StoredPlans, rules: Rul
   const found = await stored.find(objectId, plan);
   if (found === undefined) {
     const decision = await toNew(stated, plan, cells, stored);
-    const isDeleted = revision !== undefined && (await stored.readRevision(objectId, revision)) !== undefined;
+    const isDeleted =
+      revision !== undefined && (await stored.revisions.readPlan(objectId, revision)) !== undefined;
     if (!isDeleted) return { ...decision, revision: 0 };
     const note =
       'not imported, because it was deleted after the export. To create it again, clear its revision';
@@ -123,18 +145,15 @@ export async function decide(stated: StatedPlan, stored: StoredPlans, rules: Rul
     const label = toLabel(objectId, plan);
     return { objectId, label, kind: 'unchanged', plan, revision: found.revision, cells, notes: [] };
   }
-  const newest = await readNewest(stored.read, objectId, found.revision);
+  const newest = await stored.revisions.readNewest(objectId, found.revision);
   const common = { objectId, label: toLabel(objectId, newest.plan), former: newest.plan };
   const keep = (all: readonly UnreadableCell[], reason: string, remedy?: Note['remedy']): Decision => {
     const note = { text: `kept, because ${reason}`, ...(remedy !== undefined && { remedy }) };
     return { ...common, kind: 'kept', cells: all, notes: [note] };
   };
-  if (revision !== newest.revision && isForeign(newest, rules.subject))
-    return keep([], `${newest.actor} has changed it`, 'overwrite');
-  const base =
-    revision === undefined || revision === newest.revision
-      ? newest.plan
-      : await stored.readRevision(objectId, revision);
+  if (revision !== newest.revision && !rules.overwrites && newest.actor !== rules.subject)
+    return keep([], `${newest.actor ?? 'somebody else'} has changed it`, 'overwrite');
+  const base = await readBase(stated, newest, stored.revisions, rules.subject);
   if (base === undefined)
     return keep(cells, `it never had the revision r${revision}. Export it again, or clear that column`);
   const mine = stated.convert(base, rules.removesMissing);
@@ -143,8 +162,7 @@ export async function decide(stated: StatedPlan, stored: StoredPlans, rules: Rul
   const merged = mergePlans(base, mine.plan, newest.plan);
   const { conflicts } = merged;
   // People change a value, import the file, and change the value back in the same file: it would stay without a word.
-  const said =
-    rules.subject === undefined ? undefined : stated.convert(merged.plan, rules.removesMissing).plan;
+  const said = rules.overwrites ? undefined : stated.convert(merged.plan, rules.removesMissing).plan;
   const others = said === undefined ? [] : findChanges(merged.plan, said).changes;
   const staying = [
     ...conflicts.map(({ path, theirs, mine: file }) => ({ path, from: theirs, to: file })),
@@ -162,6 +180,7 @@ export async function decide(stated: StatedPlan, stored: StoredPlans, rules: Rul
     plan: merged.plan,
     revision: newest.revision,
     cells: mine.cells,
+    remarks: mine.notes ?? [],
     notes: [
       ...staying,
       ...(missing === ''
@@ -171,6 +190,18 @@ export async function decide(stated: StatedPlan, stored: StoredPlans, rules: Rul
   };
 }
 
-/** Whether somebody else has made the revision. Without a subject, all plans may be replaced. */
-const isForeign = ({ actor }: NewestPlan, subject: string | undefined): boolean =>
-  subject !== undefined && actor !== subject;
+/**
+ * Returns the plan of which the file is an edited copy. People edit and import the same file again and again, so if
+ * nobody else has changed the plan since the export, the file counts as a copy of the newest revision.
+ */
+async function readBase(
+  { objectId, revision }: StatedPlan,
+  newest: NewestPlan,
+  revisions: Revisions,
+  subject: string | undefined,
+): Promise<Plan | undefined> {
+  if (revision === undefined || revision === newest.revision) return newest.plan;
+  const isOwn =
+    subject !== undefined && (await revisions.hasOnlyEditsBy(subject, objectId, revision, newest.revision));
+  return isOwn ? newest.plan : await revisions.readPlan(objectId, revision);
+}

@@ -1,6 +1,5 @@
 import { expect, test } from 'bun:test';
-import { convertFiles } from '../convert.fixture.ts';
-import { openPlanFiles } from '../open-plan-files.ts';
+import { convertFiles, readStated } from '../convert.fixture.ts';
 
 const attributes = `BusinessYear,StateCode,IssuerId,StandardComponentId,ServiceAreaId,PlanId,PlanType,PlanEffectiveDate,TEHBDedInnTier1Individual,PlanMarketingName,SBCHavingDiabetesDeductible,SBCHavingDiabetesCopayment,SBCHavingDiabetesCoinsurance,SBCHavingDiabetesLimit
 2026,WY,11111,11111WY0010001,S1,11111WY0010001-01,PPO,1/1/2026,$500,Whole,"$1,000",$20,$0,$5
@@ -79,19 +78,17 @@ test('finds the prices of plans where they are sold', async () => {
 
 test('stored plans get their prices in an order that does not change, so that an import can continue', async () => {
   const { 'plans.csv': _, ...others } = files;
-  const readPlans = await openPlanFiles(
-    Object.entries(others).map(([name, content]) => new File([content], name)),
-  );
-  const common = { year: '2026', state: 'WY', serviceArea: 'S1' };
+  const given = Object.entries(others).map(([name, content]) => new File([content], name));
   // The last one has no prices in the files, and keeps its own.
   const stored = ['11111', '22222', '33333'].map((issuer) => ({
     objectId: issuer,
-    keys: { ...common, issuer, standardId: `${issuer}WY0010001` },
+    planYear: 2026,
+    state: 'WY',
+    attributes: { hiosPlanId: `${issuer}WY0010001-01`, serviceAreaId: 'S1' },
   }));
-  const ignore = () => {};
   for (const exported of [stored, stored.toReversed()]) {
-    const found = readPlans?.('example.com', ignore, ignore, async () => exported) ?? [];
-    expect(await Array.fromAsync(found, ({ objectId }) => objectId)).toEqual(['11111', '22222']);
+    const found = await readStated(given, exported);
+    expect(found.map(({ objectId }) => objectId)).toEqual(['11111', '22222']);
   }
 });
 

@@ -4,7 +4,7 @@ import { planNumber } from '../../../test/support/plans.ts';
 import { canonical } from '../../json/canonical.ts';
 import type { Plan } from '../../plan/types.ts';
 import { checkPlan } from '../../routes/generated/validators.js';
-import { openPlanFiles } from '../open-plan-files.ts';
+import { readStated } from '../convert.fixture.ts';
 import { openTables, toTable } from '../sheets/table.ts';
 import type { Cell } from '../sheets/workbook.ts';
 import { type StatedPlan, statePlan } from '../stated-plan.ts';
@@ -243,9 +243,7 @@ test.each(['plans.csv', 'plans.xlsx'])('premiums have a table of their own: %s',
   expect([table.add({ plan: stored }), table.add({ plan: other })]).toEqual([undefined, undefined]);
   const files = await write(table, name, [{ plan: stored }, { plan: other }]);
   const convert = async (some: readonly File[]) => {
-    const ignore = () => {};
-    const found = (await openPlanFiles(some))?.('example.com', ignore, ignore) ?? [];
-    return await Array.fromAsync(found, (stated) => stated.convert(stored).plan?.premiums);
+    return (await readStated(some)).map((stated) => stated.convert(stored).plan?.premiums);
   };
   expect((await convert(files))[0]).toEqual(premiums);
   // Prices alone, and plans without them, leave the rest as it is.

@@ -1,0 +1,57 @@
+import { CliError } from '../../local/cli-error.ts';
+import type { ProgressBar } from '../../src/commands/progress-bar.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
+import { type Declaration, describeDeclaration, toMarketPath } from '../../src/plan-files/declarations.ts';
+import { type Api, patch } from './api.ts';
+import { readReason } from './sender.ts';
+
+/** Sends the market declarations of an import. */
+export class Declarer {
+  readonly #api: Api;
+  readonly #signal: AbortSignal;
+  readonly #bar: ProgressBar;
+  /** The names of the markets that are not declared again yet, by path. */
+  readonly #withdrawn = new Map<string, string>();
+  #isSupported = true;
+
+  constructor(api: Api, signal: AbortSignal, bar: ProgressBar) {
+    this.#api = api;
+    this.#signal = signal;
+    this.#bar = bar;
+  }
+
+  async withdraw(withdrawal: Declaration): Promise<void> {
+    const { market } = withdrawal;
+    if (await this.#send(withdrawal))
+      this.#withdrawn.set(toMarketPath(market), `${market.state} ${market.planYear}`);
+  }
+
+  async declare(declarations: readonly Declaration[]): Promise<void> {
+    for (const declaration of declarations) {
+      if (!(await this.#send(declaration))) return;
+      this.#bar.say(toPrintable(`Declared for ${describeDeclaration(declaration)}.`));
+      if (declaration.body.benchmarkPlans !== undefined)
+        this.#withdrawn.delete(toMarketPath(declaration.market));
+    }
+  }
+
+  warnIfWithdrawn(): void {
+    if (this.#withdrawn.size === 0) return;
+    const markets = [...this.#withdrawn.values()].join(', ');
+    this.#bar.say(toPrintable(`Quotes for ${markets} have no tax credit until this import is complete.`));
+  }
+
+  /** Returns false if the API is of a version without declarations. */
+  async #send({ market, body }: Declaration): Promise<boolean> {
+    if (!this.#isSupported) return false;
+    const response = await patch(this.#api, toMarketPath(market), body, this.#signal);
+    if (response.ok) return true;
+    if (response.status !== 404) {
+      const reason = await readReason(response);
+      throw new CliError(`The market ${market.state} ${market.planYear} could not be declared: ${reason}`);
+    }
+    this.#isSupported = false;
+    this.#bar.say('This version of the API has no market declarations, so only the plans are imported.');
+    return false;
+  }
+}

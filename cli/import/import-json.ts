@@ -1,0 +1,65 @@
+import { CliError } from '../../local/cli-error.ts';
+import { unlessAborted } from '../../local/interrupt.ts';
+import { exitCodes } from '../../src/commands/command.ts';
+import { ProgressBar } from '../../src/commands/progress-bar.ts';
+import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
+import { type Declaration, Declarations, toWithdrawal } from '../../src/plan-files/declarations.ts';
+import { Declarer } from './declarer.ts';
+import { ExportedPlans } from './exported-plans.ts';
+import { writeLines } from './lines.ts';
+import type { ImportOptions } from './options.ts';
+import { openSource, PlanFile, warnIfCut } from './read-plans.ts';
+import { maxLineBytes } from './sender.ts';
+import { transfer } from './transfer.ts';
+
+/** Imports a JSON file, or without a path standard input. Returns the exit code. */
+export async function importJson(paths: readonly string[], options: ImportOptions): Promise<number> {
+  const { api, signal, out } = options;
+  const [path] = paths;
+  if (options.states !== undefined) throw new CliError('--state works only with tables and CMS files.');
+  if (out === undefined && !options.dryRun) return await send(paths, options);
+  const plans = new PlanFile(openSource(path), 0, maxLineBytes);
+  let code = 0;
+  if (out === undefined) {
+    // Loads the validators, which would delay every command.
+    const { compareLines, printComparisons } = await import('./compare-plans.ts');
+    const stored = new ExportedPlans(api, signal);
+    code = await unlessAborted(signal, printComparisons(compareLines(plans.lines(), stored), stored));
+  } else await writeLines(plans.lines(), out, signal);
+  return warnIfCut(plans) ? 1 : code;
+}
+
+async function send(paths: readonly string[], options: ImportOptions): Promise<number> {
+  const declarations = options.wholeMarket ? await readDeclarations(paths[0], options.signal) : [];
+  const bar = new ProgressBar();
+  const declarer = new Declarer(options.api, options.signal, bar);
+  try {
+    for (const { market } of declarations) await declarer.withdraw(toWithdrawal(market));
+    const code = await transfer(paths, options, bar);
+    if (code !== exitCodes.interrupted) await declarer.declare(declarations);
+    return code;
+  } finally {
+    declarer.warnIfWithdrawn();
+    bar.end();
+  }
+}
+
+/** Reads the whole file first, because a resumed import skips its beginning. */
+async function readDeclarations(path: string | undefined, signal: AbortSignal): Promise<Declaration[]> {
+  if (path === undefined) throw new CliError('--whole-market needs a file, not standard input.');
+  const { readPlanLine } = await import('./compare-plans.ts');
+  const file = new PlanFile(openSource(path), 0, maxLineBytes);
+  const declarations = new Declarations('whole');
+  const refuse = (reason: string) =>
+    new CliError(`Nothing was imported, because the file cannot be a whole market. ${reason}`);
+  for await (const { number, bytes } of file.lines()) {
+    signal.throwIfAborted();
+    const line = readPlanLine(bytes);
+    if ('problem' in line) throw refuse(`Line ${number}: ${line.problem}`);
+    if (line.plan === undefined) continue;
+    if (declarations.addPlan(line.plan) === undefined && countsTowardBenchmark(findKind(line.plan)))
+      throw refuse(`Line ${number}: The plan has no state or planYear.`);
+  }
+  if (file.isCut) throw refuse('It is an incomplete export.');
+  return [...declarations.list()];
+}

@@ -1,0 +1,22 @@
+import type { Instance } from '../../local/instance.ts';
+import type { Api } from './api.ts';
+
+/** What an import needs besides its files. The optional properties are the options of the command `import`. */
+export interface ImportOptions {
+  readonly instance: Instance;
+  readonly api: Api;
+  readonly signal: AbortSignal;
+  readonly states?: ReadonlySet<string> | undefined;
+  readonly org?: string | undefined;
+  /** An absolute path. */
+  readonly out?: string | undefined;
+  readonly dryRun?: boolean;
+  readonly replace?: boolean;
+  readonly overwrite?: boolean;
+  readonly removeMissing?: boolean;
+  readonly confirmValues?: boolean;
+  readonly strict?: boolean;
+  readonly planInEveryRow?: boolean;
+  readonly extract?: boolean;
+  readonly wholeMarket?: boolean;
+}

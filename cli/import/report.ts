@@ -1,0 +1,69 @@
+import type { ProgressBar } from '../../src/commands/progress-bar.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
+import type { Decision, Note } from '../../src/plan-files/decide.ts';
+import type { Step } from '../../src/plan-files/steps.ts';
+import { UnreadableCells } from './unreadable-cells.ts';
+
+const remedies = {
+  replace: 'To change it, add --replace',
+  overwrite: 'To import it all the same, add --overwrite',
+  'remove-missing': 'To remove it, add --remove-missing',
+} as const;
+
+export const describeNote = ({ text, remedy }: Note): string =>
+  remedy === undefined ? text : `${text}. ${remedies[remedy]}`;
+
+/** Tells the user what an import of tables finds. */
+export class Report {
+  readonly #cells: UnreadableCells;
+  readonly #bar: ProgressBar;
+  readonly #printsPlanNotes: boolean;
+  /** With --strict, the files are read twice. */
+  readonly #said = new Set<string>();
+  #hasGaps = false;
+
+  /**
+   * @param path of the list of unreadable cells
+   * @param printsPlanNotes false if they are printed with each plan's changes
+   */
+  constructor(path: string, bar: ProgressBar, printsPlanNotes: boolean) {
+    this.#cells = new UnreadableCells(path);
+    this.#bar = bar;
+    this.#printsPlanNotes = printsPlanNotes;
+  }
+
+  get hasCells(): boolean {
+    return this.#cells.count > 0;
+  }
+
+  /** Whether anything is not as the files say. */
+  get hasFaults(): boolean {
+    return this.hasCells || this.#hasGaps;
+  }
+
+  /** Reports each step, and passes it on. */
+  async *watch(steps: AsyncIterable<Step>): AsyncGenerator<Step> {
+    for await (const step of steps) {
+      if (step.kind === 'cell') this.#cells.add(step.cell);
+      else if (step.kind === 'note' || step.kind === 'gap') this.#say(step.text);
+      else if (step.kind === 'decision') this.#addDecision(step.decision);
+      if (step.kind === 'gap') this.#hasGaps = true;
+      yield step;
+    }
+  }
+
+  end(): void {
+    for (const text of this.#cells.describe()) this.#bar.say(toPrintable(text));
+  }
+
+  #addDecision({ label, cells, notes }: Decision): void {
+    for (const cell of cells) this.#cells.add(cell);
+    if (notes.length > 0) this.#hasGaps = true;
+    if (this.#printsPlanNotes) for (const note of notes) this.#say(`${label}: ${describeNote(note)}.`);
+  }
+
+  #say(text: string): void {
+    if (!this.#said.has(text)) this.#bar.say(toPrintable(text));
+    this.#said.add(text);
+  }
+}

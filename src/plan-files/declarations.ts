@@ -1,0 +1,171 @@
+/** What an import declares about markets: the bodies of `PATCH /v1/markets/{state}/{planYear}`. */
+import { countsTowardBenchmark, findKind } from '../plan/kind.ts';
+import type { Plan } from '../plan/types.ts';
+import type { components } from '../routes/generated/types.ts';
+import type { MarketFact, Renewal } from './layout.ts';
+
+export type MarketDeclaration = components['schemas']['MarketDeclaration'];
+type Part<Name extends keyof MarketDeclaration> = NonNullable<MarketDeclaration[Name]>;
+
+export interface MarketName {
+  readonly org: string;
+  readonly state: string;
+  readonly planYear: number;
+}
+
+export interface Declaration {
+  readonly market: MarketName;
+  /** Has one list, so that each request stays small. */
+  readonly body: MarketDeclaration;
+}
+
+export const toMarketPath = ({ org, state, planYear }: MarketName): string =>
+  `/v1/markets/${encodeURIComponent(state)}/${planYear}?${new URLSearchParams({ org })}`;
+
+/** Leaves a market without a benchmark, so that none is chosen from half an import. */
+export const toWithdrawal = (market: MarketName): Declaration => ({ market, body: { benchmarkPlans: [] } });
+
+/** Returns undefined for a plan without a state or year. */
+export function findMarket({ _org: org, state, planYear }: Plan): MarketName | undefined {
+  return state === undefined || planYear === undefined ? undefined : { org, state, planYear };
+}
+
+export function describeDeclaration({ market, body }: Declaration): string {
+  const name = `${market.state} ${market.planYear}`;
+  if (body.zipCodes !== undefined)
+    return `${name}: the counties of ${count(body.zipCodes.length, 'ZIP code')}`;
+  if (body.crosswalk !== undefined)
+    return `${name}: the renewals of ${count(new Set(body.crosswalk.map(({ from }) => from)).size, 'plan')}`;
+  const silver = (body.benchmarkPlans ?? []).filter(({ kind }) => kind === 'silver');
+  const plans = count(silver.flatMap(({ objectIds }) => objectIds).length, 'silver plan');
+  return `${name}: the whole market has ${plans} on the exchange`;
+}
+
+export const count = (number: number, one: string, many = `${one}s`): string =>
+  `${number.toLocaleString('en-US')} ${number === 1 ? one : many}`;
+
+export const listCounties = ({ premiums = [] }: Plan): string[] =>
+  [...new Set(premiums.flatMap(({ counties = [] }) => counties))].sort();
+
+interface BenchmarkPlan {
+  readonly kind: 'silver' | 'dental';
+  /** Empty if they are unknown. The plan is then expected in the whole state. */
+  readonly counties: readonly string[];
+}
+
+interface Market {
+  readonly name: MarketName;
+  readonly benchmarkPlans: Map<string, BenchmarkPlan>;
+  isWhole: boolean;
+  renewals?: readonly Renewal[];
+}
+
+/** Collects the plans and facts of an import by market. */
+export class Declarations {
+  readonly #markets = new Map<string, Market>();
+  readonly #zipCodes = new Map<string, Part<'zipCodes'>>();
+  readonly #scope: Scope;
+
+  constructor(scope: Scope) {
+    this.#scope = scope;
+  }
+
+  addFact(org: string, fact: MarketFact): void {
+    if (fact.kind === 'zip-counties') {
+      const zipCodes = Object.entries(fact.counties).map(([zipCode, counties]) => ({
+        zipCode,
+        counties: [...counties],
+      }));
+      this.#zipCodes.set(fact.state, zipCodes);
+      return;
+    }
+    const market = this.#open({ org, state: fact.state, planYear: fact.planYear });
+    if (fact.kind === 'renewals') {
+      market.renewals = [...(market.renewals ?? []), ...fact.renewals];
+      return;
+    }
+    for (const { objectId, mayBeBenchmark } of fact.plans) {
+      if (!mayBeBenchmark) continue;
+      // Stays if the plan cannot be read, so that quotes notice that it is missing.
+      if (!market.benchmarkPlans.has(objectId))
+        market.benchmarkPlans.set(objectId, { kind: 'silver', counties: [] });
+      // Files without silver plans say nothing about the benchmark.
+      if (this.#scope === 'listed') market.isWhole = true;
+    }
+  }
+
+  /** Returns the plan's market if the plan can decide a benchmark that this import declares. */
+  addPlan(plan: Plan): MarketName | undefined {
+    const name = findMarket(plan);
+    if (name === undefined) return undefined;
+    const market = this.#open(name);
+    const kind = findKind(plan);
+    if (!countsTowardBenchmark(kind)) return undefined;
+    const counties = listCounties(plan);
+    market.benchmarkPlans.set(plan.objectId, { kind: kind.isDental ? 'dental' : 'silver', counties });
+    if (this.#scope === 'whole') market.isWhole = true;
+    return market.isWhole ? market.name : undefined;
+  }
+
+  /** ZIP codes are stored with a plan year, which their file does not have. */
+  get lacksYears(): boolean {
+    return this.#zipCodes.size > 0 && this.#markets.size === 0;
+  }
+
+  /** Adds a market that gets the ZIP codes of its state. */
+  addMarket(name: MarketName): void {
+    this.#open(name);
+  }
+
+  *list(): Generator<Declaration> {
+    for (const { name: market, benchmarkPlans, isWhole, renewals } of this.#markets.values()) {
+      const zipCodes = this.#zipCodes.get(market.state);
+      if (zipCodes !== undefined) yield { market, body: { zipCodes } };
+      if (renewals !== undefined) yield { market, body: { crosswalk: groupRenewals(renewals) } };
+      if (isWhole) yield { market, body: { benchmarkPlans: groupPlans(benchmarkPlans) } };
+    }
+  }
+
+  #open(name: MarketName): Market {
+    const key = toMarketPath(name);
+    const market = this.#markets.get(key) ?? { name, benchmarkPlans: new Map(), isWhole: false };
+    this.#markets.set(key, market);
+    return market;
+  }
+}
+
+/** Which markets are whole: those that CMS files list, all that have plans in the import, or none. */
+export type Scope = 'listed' | 'whole' | 'extract';
+
+function groupPlans(plans: ReadonlyMap<string, BenchmarkPlan>): Part<'benchmarkPlans'> {
+  const groups = new Map<string, BenchmarkPlan & { readonly objectIds: string[] }>();
+  for (const [objectId, plan] of [...plans].sort(([a], [b]) => (a < b ? -1 : 1))) {
+    const key = `${plan.kind} ${plan.counties}`;
+    const group = groups.get(key) ?? { ...plan, objectIds: [] };
+    group.objectIds.push(objectId);
+    groups.set(key, group);
+  }
+  return [...groups.values()].map(({ kind, counties, objectIds }) =>
+    counties.length === 0 ? { kind, objectIds } : { kind, counties: [...counties], objectIds },
+  );
+}
+
+/** The crosswalk file has a row for each county, or for each ZIP code of a part of one. */
+function groupRenewals(renewals: readonly Renewal[]): Part<'crosswalk'> {
+  const groups = Map.groupBy(renewals, ({ from, to, reason, county, zipCode }) =>
+    JSON.stringify([from, to, reason, zipCode === undefined ? '' : county]),
+  );
+  return [...groups.values()].map((rows) => {
+    // No group is empty.
+    const { from, to, reason } = rows[0] as Renewal;
+    const counties = [...new Set(rows.map(({ county }) => county))];
+    const zipCodes = [...new Set(rows.flatMap(({ zipCode }) => zipCode ?? []))];
+    return {
+      from,
+      ...(to !== undefined && { to }),
+      reason,
+      counties,
+      ...(zipCodes.length > 0 && { zipCodes }),
+    };
+  });
+}

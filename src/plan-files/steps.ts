@@ -1,0 +1,131 @@
+/** Turns files into the steps of an import, which the command and the browser then print, write or send. */
+import { countsTowardBenchmark, findKind } from '../plan/kind.ts';
+import { type Decision, decide, decideNew, isWritten, type Rules, type StoredPlans } from './decide.ts';
+import {
+  count,
+  type Declaration,
+  Declarations,
+  findMarket,
+  listCounties,
+  type MarketName,
+  type Scope,
+  toWithdrawal,
+} from './declarations.ts';
+import type { Finding, Item, MarketFact, ReadOptions } from './layout.ts';
+import type { PlanFiles } from './layouts.ts';
+import type { StatedPlan } from './stated-plan.ts';
+
+export type Step =
+  | Finding
+  | { readonly kind: 'decision'; readonly decision: Decision }
+  /** To be sent before the decisions that follow. */
+  | { readonly kind: 'withdrawal'; readonly declaration: Declaration }
+  /** To be sent when all plans are written. */
+  | { readonly kind: 'declaration'; readonly declaration: Declaration };
+
+export interface StepOptions extends Pick<ReadOptions, 'org' | 'states' | 'needsPlan'> {
+  readonly scope: Scope;
+  /** Whether implausible values are correct. */
+  readonly isConfirmed: boolean;
+  /** Undefined if the plans are only converted. */
+  readonly stored: StoredPlans | undefined;
+  /** How to change stored plans; undefined if they stay as they are. */
+  readonly rules: Rules | undefined;
+}
+
+/** A decision may take requests, and browsers have six connections to a server. */
+const maxConcurrent = 6;
+
+/** Reads the files from the beginning. Changes nothing. */
+export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncGenerator<Step> {
+  const { org, states, needsPlan, scope, stored, rules } = options;
+  const changeable = rules === undefined ? undefined : stored;
+  const items = files.read({ org, states, needsPlan, stored: changeable?.list?.() });
+  const declarations = new Declarations(scope);
+  const withdrawn = new Set<MarketName>();
+  const unplaced: string[] = [];
+  const totals = { facts: 0, plans: 0, withPremiums: 0, counties: new Set<string>() };
+
+  for await (const item of decideAll(items, options)) {
+    if (isFact(item)) {
+      totals.facts++;
+      declarations.addFact(org, item);
+      continue;
+    }
+    if (item.kind !== 'decision') {
+      yield item;
+      continue;
+    }
+    const { decision } = item;
+    const plan = decision.plan ?? decision.former;
+    if (states !== undefined && plan !== undefined && !states.has(plan.state ?? '')) continue;
+    if (plan === undefined || (findMarket(plan) === undefined && countsTowardBenchmark(findKind(plan))))
+      unplaced.push(decision.label);
+    const market = plan && declarations.addPlan(plan);
+    if (market !== undefined && isWritten(decision) && !withdrawn.has(market)) {
+      withdrawn.add(market);
+      yield { kind: 'withdrawal', declaration: toWithdrawal(market) };
+    }
+    for (const remark of decision.remarks ?? [])
+      yield { kind: 'note', text: `${decision.label}: ${remark}.` };
+    totals.plans++;
+    if (decision.plan?.premiums?.length) {
+      totals.withPremiums++;
+      for (const county of listCounties(decision.plan)) totals.counties.add(county);
+    }
+    yield item;
+  }
+
+  if (states !== undefined && totals.plans + totals.facts === 0)
+    yield { kind: 'gap', text: `The files have no plans for ${[...states].join(', ')}.` };
+  if (totals.withPremiums > 0) {
+    const plans = `${totals.withPremiums.toLocaleString('en-US')} of ${count(totals.plans, 'plan')}`;
+    yield {
+      kind: 'note',
+      text: `Premiums: ${plans}, in ${count(totals.counties.size, 'county', 'counties')}.`,
+    };
+  }
+  if (declarations.lacksYears) {
+    for await (const { state, planYear } of stored?.list?.() ?? [])
+      if (state !== undefined && planYear !== undefined) declarations.addMarket({ org, state, planYear });
+  }
+  if (declarations.lacksYears)
+    yield { kind: 'gap', text: "ZIP codes are stored with a year's plans. Import them with the plan files." };
+  // Without a listing, nothing says which market such a plan is missing from.
+  const isUncertain = scope === 'whole' && unplaced.length > 0;
+  if (isUncertain) {
+    const text = `No market is declared whole, because ${unplaced[0]} cannot be read or has no state (${count(unplaced.length, 'plan')} in all).`;
+    yield { kind: 'gap', text };
+  }
+  for (const declaration of declarations.list())
+    if (!isUncertain || declaration.body.benchmarkPlans === undefined)
+      yield { kind: 'declaration', declaration };
+}
+
+const isFact = (item: Step | MarketFact): item is MarketFact =>
+  item.kind === 'listing' || item.kind === 'zip-counties' || item.kind === 'renewals';
+
+/** Replaces each plan with the decision about it, and keeps the order. */
+async function* decideAll(
+  items: AsyncIterable<Item>,
+  { stored, rules, isConfirmed }: StepOptions,
+): AsyncGenerator<Step | MarketFact> {
+  const toStep = async (item: Item): Promise<Step | MarketFact> => {
+    if (item.kind !== 'plan') return item;
+    const stated: StatedPlan = {
+      ...item.plan,
+      convert: (former, removesMissing) => item.plan.convert(former, removesMissing, isConfirmed),
+    };
+    const isOnlyNew = stored === undefined || rules === undefined;
+    const decision = isOnlyNew ? await decideNew(stated, stored) : await decide(stated, stored, rules);
+    return { kind: 'decision', decision };
+  };
+  let group: Item[] = [];
+  for await (const item of items) {
+    group.push(item);
+    if (group.length < maxConcurrent) continue;
+    yield* await Promise.all(group.map(toStep));
+    group = [];
+  }
+  yield* await Promise.all(group.map(toStep));
+}
