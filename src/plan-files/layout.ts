@@ -55,8 +55,10 @@ export interface Listing {
 
 export interface ListedPlan {
   readonly objectId: string;
-  /** Whether it is an individual silver plan on the exchange (variant 01), or may be one because a cell is unreadable. */
-  readonly mayBeBenchmark: boolean;
+  /** What it counts as for the benchmark, or may count as because a cell is unreadable. Undefined for other plans. */
+  readonly benchmark: 'silver' | 'dental' | undefined;
+  /** The counties of its service area. Undefined for the whole state, and if they are not known. */
+  readonly counties: readonly string[] | undefined;
 }
 
 /** The FIPS codes of the counties of each ZIP code in a state, the one with the most land first. */

@@ -5,6 +5,11 @@ import type { Plan } from './types.ts';
 
 type Schemas = components['schemas'];
 export type Amounts = Omit<Schemas['PlanTier'], 'tier'>;
+/** What each person in a family pays at most. Only the first network tier has these. */
+export type PerPersonAmounts = Pick<
+  Schemas['MemberCostShare'],
+  'familyDeductiblePerPerson' | 'familyDrugDeductiblePerPerson' | 'familyOutOfPocketLimitPerPerson'
+>;
 /** A benefit without its ids. Without a code, it gets that of its name. */
 export type BenefitDraft = Omit<Schemas['Benefit'], '_org' | 'objectId' | 'objectType'>;
 
@@ -18,13 +23,13 @@ export interface PlanDraft {
   readonly validTo: string | undefined;
   /** Members of the plan whose values are texts; empty ones are left out. */
   readonly texts: Pick<Plan, 'planName' | 'issuer' | 'state' | 'market' | 'metalLevel'>;
-  readonly amounts: Amounts;
+  readonly amounts: Amounts & PerPersonAmounts;
   readonly otherTiers: readonly Schemas['PlanTier'][];
   readonly benefits: readonly BenefitDraft[];
   readonly documents: Readonly<Record<string, string>>;
   readonly attributes: Readonly<Record<string, string>>;
-  /** What the plan costs a month, and what care costs besides. */
-  readonly costs?: Pick<Plan, 'premiums' | (typeof careCosts)[number]>;
+  /** What the plan costs a month and for whom, and what care costs besides. */
+  readonly costs?: Pick<Plan, 'premiums' | 'ehbShare' | 'offeredTo' | (typeof careCosts)[number]>;
 }
 
 /** What a member pays for some care, as the insurer has filed it. */

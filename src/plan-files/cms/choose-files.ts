@@ -1,35 +1,83 @@
 import { ExplainedError } from '../../lib/explained-error.ts';
-import type { CmsName } from './kinds.ts';
-import type { PremiumFiles } from './premiums.ts';
-import type { CmsFile } from './rows.ts';
+import { nameTable } from '../sheets/row.ts';
+import { normalize } from './columns.ts';
+import type { CmsFile, CmsKind } from './kinds.ts';
 
-const forPrices = ['Rate', 'Service Area', 'Rating Areas'] as const;
-const usable: readonly CmsName[] = ['Plan Attributes', 'Benefits and Cost Sharing', ...forPrices];
+export interface PremiumFiles {
+  readonly rates: CmsFile;
+  readonly serviceAreas: CmsFile;
+  readonly ratingAreas: readonly CmsFile[];
+}
 
-/**
- * Returns the files of CMS by what they contain.
- *
- * @throws {ExplainedError} if a file is missing or too many, with what each file is
- */
-export function chooseCmsFiles(files: readonly (CmsFile & { readonly cms: CmsName })[]): {
+/** The files of one import. Without one of them, stored plans keep what it would state. */
+export interface CmsFiles {
   readonly plans: CmsFile | undefined;
   readonly benefits: CmsFile | undefined;
+  readonly networks: CmsFile | undefined;
   readonly premiums: PremiumFiles | undefined;
-} {
-  const find = (name: CmsName): CmsFile | undefined => files.find(({ cms }) => cms === name);
+  readonly crosswalk: CmsFile | undefined;
+  readonly zipCodes: CmsFile | undefined;
+}
+
+/**
+ * Sorts files by what they contain.
+ *
+ * @throws {ExplainedError} if a file or a column is missing, or there is one too many
+ */
+export function chooseCmsFiles(files: readonly CmsFile[]): CmsFiles {
   const refuse = (problem: string): never => {
-    const found = files.map(({ file, cms }) => `${file} is the ${cms} file of CMS.`);
+    const found = files.map(({ table, kind }) => `${nameTable(table)} is the ${kind.name} file.`);
     throw new ExplainedError([...found, problem].join(' '));
   };
-  const names = files.map(({ cms }) => cms);
-  if (new Set(names).size < names.length) refuse('Give one file of each kind.');
-  if (names.some((name) => !usable.includes(name))) refuse(`An import takes these: ${usable.join(', ')}.`);
-  const [rates, serviceAreas, ratingAreas] = forPrices.map(find);
-  const hasPrices = rates !== undefined && serviceAreas !== undefined && ratingAreas !== undefined;
-  if (!hasPrices && forPrices.some((name) => names.includes(name)))
-    refuse(`Monthly prices need three files together: ${forPrices.join(', ')}.`);
-  const [plans, benefits] = [find('Plan Attributes'), find('Benefits and Cost Sharing')];
-  if (plans === undefined ? benefits !== undefined : benefits === undefined && !hasPrices)
+  const findAll = (name: CmsKind['name']) => files.filter(({ kind }) => kind.name === name);
+  const find = (name: CmsKind['name']): CmsFile | undefined => {
+    const [file, other] = findAll(name);
+    return other === undefined ? file : refuse('Give one file of each kind.');
+  };
+  if (find('Business Rules') !== undefined) refuse('Planbase does not read business rules: leave it out.');
+
+  const [rates, serviceAreas] = [find('Rate'), find('Service Area')];
+  const landscapes = findAll('landscape');
+  const ratingAreas = [...findAll('Rating Areas'), ...landscapes];
+  if (landscapes.length === files.length)
+    refuse(
+      'It has too few ages and services for plans: import it with the CMS Public Use Files, for its rating areas.',
+    );
+  const hasPremiums = rates !== undefined && serviceAreas !== undefined && ratingAreas.length > 0;
+  if (!hasPremiums && (rates ?? serviceAreas ?? ratingAreas[0]) !== undefined)
+    refuse(
+      'Premiums need three files together: Rate, Service Area, and the landscape file or a table of rating areas.',
+    );
+
+  const [plans, benefits, networks] = [
+    find('Plan Attributes'),
+    find('Benefits and Cost Sharing'),
+    find('Network'),
+  ];
+  if (plans === undefined ? benefits !== undefined : benefits === undefined && !hasPremiums)
     refuse('Plans need two files together: Plan Attributes, and Benefits and Cost Sharing.');
-  return { plans, benefits, premiums: hasPrices ? { rates, serviceAreas, ratingAreas } : undefined };
+  if (plans === undefined && networks !== undefined) refuse('Networks need the Plan Attributes file.');
+
+  for (const file of files) requireColumns(file);
+  return {
+    plans,
+    benefits,
+    networks,
+    premiums: hasPremiums ? { rates, serviceAreas, ratingAreas } : undefined,
+    crosswalk: find('Plan ID Crosswalk'),
+    zipCodes: find('Census ZIP code'),
+  };
+}
+
+function requireColumns({ table, kind, header, columns }: CmsFile): void {
+  const missing = columns.findMissing(kind.needs);
+  if (missing !== undefined) throw new ExplainedError(`${nameTable(table)} lacks the column ${missing}.`);
+  // The landscape file repeats the names of columns that are not read.
+  if (kind.name === 'landscape') return;
+  const names = header.texts.map(normalize);
+  const repeated = names.findIndex((name, index) => name !== '' && names.indexOf(name) < index);
+  if (repeated >= 0)
+    throw new ExplainedError(
+      `${nameTable(table)} has two columns named ${header.texts[repeated]}. Delete one.`,
+    );
 }

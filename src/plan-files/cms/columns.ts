@@ -1,36 +1,64 @@
-/** Parts of names as earlier years and state exchanges write them, and as the federal files do today. */
+import { squash } from '../sheets/header.ts';
+
+/** Parts of names as earlier years and state-based exchanges write them, and as the federal files do today. */
 const spellings = [
   ['effictive', 'effective'],
+  ['speciality', 'specialty'],
   ['subjected', 'subj'],
+  ['excluded', 'excl'],
   ['quantity', 'qty'],
   ['dedoutcomb', 'dedcomb'],
-  ['plandesigntype', 'designtype'],
-  ['issuername', 'issuermarketplacemarketingname'],
 ] as const;
 
-function squash(name: string): string {
-  const letters = name.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
-  return spellings.reduce((text, [other, usual]) => text.replace(other, usual), letters);
+/** Other names of a column. They count only if the file lacks the usual one. */
+const otherNames: Readonly<Record<string, readonly string[]>> = {
+  County: ['FIPS County Code', 'County FIPS'],
+  DentalOnlyPlan: ['Dental Plan Only', 'Dental Only'],
+  DesignType: ['Plan Design Type'],
+  EHBPercentTotalPremium: ['EHB Percent Premium', 'EHB Percent of Total Premium', 'EHBPercentPremiumS4'],
+  'FIPS County Code': ['County FIPS', 'countyfip', 'County Code', 'FIPS Code', 'FIPS'],
+  IssuerMarketPlaceMarketingName: ['Issuer Name'],
+  RateExpirationDate: ['Rate Expiration'],
+  'Rating Area': ['Rate Number', 'Rate Area', 'Rating Area ID'],
+  RatingAreaId: ['Rating Area'],
+  StateCode: ['State'],
+  'ZIP prefix': ['zip3'],
+  ZipCodes: ['ZIP Code'],
+};
+
+export function normalize(name: string): string {
+  return spellings.reduce((text, [other, usual]) => text.replace(other, usual), squash(name));
 }
 
-/** The header of a file of CMS. Finds columns by their federal name, whatever the capitals, spaces and spelling. */
+/** Returns all normalized names of a column, the usual one first. */
+export const listNames = (column: string): string[] => [column, ...(otherNames[column] ?? [])].map(normalize);
+
+/** The header of a CMS file. Finds columns by their federal name, whatever the capitals, spaces and spelling. */
 export class CmsColumns extends Map<string, number> {
+  /** Every row asks for the same names again. */
+  readonly #asked = new Map<string, number>();
+
   constructor(header: readonly string[]) {
-    super(header.map((name, index) => [squash(name), index]));
+    super(header.map((name, index) => [normalize(name), index]));
   }
 
   /** Returns -1 if there is no such column. */
-  override get(name: string): number {
-    const known = super.get(name);
-    if (known !== undefined) return known;
-    const index = super.get(squash(name)) ?? -1;
-    // Every row asks again.
-    this.set(name, index);
+  override get(column: string): number {
+    let index = this.#asked.get(column);
+    if (index === undefined) {
+      const name = listNames(column).find((each) => super.has(each));
+      index = name === undefined ? -1 : (super.get(name) ?? -1);
+      this.#asked.set(column, index);
+    }
     return index;
+  }
+
+  override has(column: string): boolean {
+    return this.get(column) >= 0;
   }
 
   /** Returns the first of the names that the file lacks. A name may be several, separated by " or ". */
   findMissing(names: readonly string[]): string | undefined {
-    return names.find((name) => name.split(' or ').every((each) => this.get(each) < 0));
+    return names.find((name) => !name.split(' or ').some((each) => this.has(each)));
   }
 }

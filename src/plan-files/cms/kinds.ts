@@ -1,13 +1,66 @@
-/** The public files of CMS, with columns that none of the later ones has. */
-export const kinds = [
-  { cms: 'Benefits and Cost Sharing', columns: ['PlanId', 'BenefitName'] },
-  { cms: 'Rate', columns: ['PlanId', 'IndividualRate'] },
-  { cms: 'Service Area', columns: ['ServiceAreaId', 'CoverEntireState'] },
-  { cms: 'Rating Areas', columns: ['FIPS County Code', 'Rating Area'] },
-  { cms: 'Network', columns: ['NetworkId', 'NetworkName'] },
-  { cms: 'Business Rules', columns: ['IssuerId', 'AgeDeterminationRule'] },
-  { cms: 'Plan ID Crosswalk', columns: ['CrosswalkLevel', 'ReasonForCrosswalk'] },
-  { cms: 'Plan Attributes', columns: ['PlanId'] },
+import { findHeader, type Header } from '../sheets/header.ts';
+import type { Table } from '../sheets/table.ts';
+import { CmsColumns, listNames, normalize } from './columns.ts';
+
+/**
+ * The CMS Public Use Files, and the tables that go with them. A table is of the first kind whose `marks` it has. Without
+ * one of the columns in `needs`, plans would be wrong.
+ */
+const kinds = [
+  { name: 'Benefits and Cost Sharing', marks: ['PlanId', 'BenefitName'], needs: ['IsCovered'] },
+  { name: 'Rate', marks: ['PlanId', 'IndividualRate'], needs: ['BusinessYear', 'RatingAreaId', 'Age'] },
+  {
+    name: 'Service Area',
+    marks: ['ServiceAreaId', 'CoverEntireState'],
+    needs: ['BusinessYear', 'StateCode', 'IssuerId'],
+  },
+  { name: 'Plan ID Crosswalk', marks: ['CrosswalkLevel', 'ReasonForCrosswalk'], needs: ['FIPSCode'] },
+  {
+    name: 'landscape',
+    marks: ['Plan ID (Standard Component)', 'Rating Area'],
+    needs: ['StateCode', 'FIPS County Code'],
+  },
+  { name: 'Rating Areas', marks: ['Rating Area', 'FIPS County Code or ZIP prefix'], needs: ['StateCode'] },
+  {
+    name: 'Network',
+    marks: ['NetworkId', 'NetworkName'],
+    needs: ['BusinessYear', 'StateCode', 'IssuerId', 'NetworkURL'],
+  },
+  { name: 'Business Rules', marks: ['IssuerId', 'AgeDeterminationRule'], needs: [] },
+  { name: 'Census ZIP code', marks: ['GEOID_ZCTA5_20', 'GEOID_COUNTY_20'], needs: ['AREALAND_PART'] },
+  {
+    name: 'Plan Attributes',
+    marks: ['PlanId'],
+    needs: [
+      'BusinessYear',
+      'PlanType',
+      'PlanEffectiveDate',
+      'TEHBDedInnTier1Individual or MEHBDedInnTier1Individual',
+    ],
+  },
 ] as const;
 
-export type CmsName = (typeof kinds)[number]['cms'];
+export type CmsKind = (typeof kinds)[number];
+
+export interface CmsFile {
+  readonly table: Table;
+  readonly kind: CmsKind;
+  readonly header: Header;
+  readonly columns: CmsColumns;
+}
+
+const knownNames = new Set(
+  kinds
+    .flatMap(({ marks, needs }) => [...marks, ...needs])
+    .flatMap((names) => names.split(' or '))
+    .flatMap(listNames),
+);
+
+/** Returns undefined if a table is of none of these kinds. */
+export function recognize(table: Table): CmsFile | undefined {
+  const header = findHeader(table, (name) => knownNames.has(normalize(name)));
+  if (header === undefined) return undefined;
+  const columns = new CmsColumns(header.texts);
+  const kind = kinds.find(({ marks }) => columns.findMissing(marks) === undefined);
+  return kind && { table, kind, header, columns };
+}

@@ -1,259 +1,179 @@
-import { equal } from '../../json/value.ts';
+/** Joins rates, service areas and rating areas into premiums, and accounts for what does not fit together. */
 import { present } from '../../plan/make.ts';
 import type { Premium } from '../../plan/types.ts';
-import { readAmount, readCounty, readDay } from '../sheets/cells.ts';
-import type { Row, UnreadableCell } from '../sheets/row.ts';
-import { type CmsFile, readCmsRows } from './rows.ts';
+import type { PremiumFiles } from './choose-files.ts';
+import type { Gaps } from './gaps.ts';
+import type { IssuerIndex, Seller } from './issuer-index.ts';
+import { toPrices } from './prices.ts';
+import { type PlanRates, type RateGroup, readRates, toRateKey } from './rates.ts';
+import { type AreasByPrefix, type RatingAreas, readRatingAreas } from './rating-areas.ts';
+import type { Reader, States } from './rows.ts';
+import { readServiceAreas, type ServiceArea } from './service-areas.ts';
+import { getOrAdd } from './values.ts';
 
-type Prices = NonNullable<Premium['prices']>;
-type ZipCodes = NonNullable<Premium['zipCodes']>;
-
-export interface PremiumFiles {
-  readonly rates: CmsFile;
-  readonly serviceAreas: CmsFile;
-  readonly ratingAreas: CmsFile;
-}
-
-/** What finds the premiums of a plan: columns of the Plan Attributes file. */
-export interface PremiumKeys {
-  readonly year: string;
-  readonly state: string;
-  readonly issuer: string;
+/** What finds the premiums of a plan. */
+export interface RatedPlan extends Seller {
   /** The plan's id without its variant. */
   readonly standardId: string;
-  readonly serviceArea: string;
+  readonly name: string | undefined;
+  readonly serviceAreaId: string | undefined;
+  readonly isChildOnly: boolean;
 }
 
-/**
- * The price at each age: 0 if the file does not have the age, and NaN if it has no price for it. An array takes a tenth
- * of the memory of a map, and the files of a year have 2.2 million prices.
- */
-type AgeRates = Float64Array;
-
-/** The prices of a plan in a rating area, in one period. */
-interface Rate {
-  readonly ratingArea: number;
-  readonly validFrom: string | undefined;
-  readonly validTo: string | undefined;
-  readonly prices: AgeRates;
-  tobaccoPrices?: AgeRates;
-  familyPrices?: NonNullable<Premium['familyPrices']>;
-}
-
-/** Where an insurer sells the plans of a service area. */
-interface ServiceArea {
-  isWholeState: boolean;
+/** Where a plan is sold within a rating area. */
+interface Places {
   readonly counties: Set<string>;
-  readonly zipCodes: Map<string, string[]>;
+  readonly zipCodes: Map<string, Set<string>>;
 }
 
-/** A county, or the ZIP codes in it that begin in a certain way, and its rating area. */
-interface Place {
-  readonly county: string;
-  readonly beginning: string;
-  readonly ratingArea: number;
-}
-
-/** Columns with the price of a whole family, in the order of an export. */
-export const familyColumns = {
-  adult: 'IndividualRate',
-  adultAndOneChild: 'PrimarySubscriberAndOneDependent',
-  adultAndTwoChildren: 'PrimarySubscriberAndTwoDependents',
-  adultAndThreeOrMoreChildren: 'PrimarySubscriberAndThreeOrMoreDependents',
-  couple: 'Couple',
-  coupleAndOneChild: 'CoupleAndOneDependent',
-  coupleAndTwoChildren: 'CoupleAndTwoDependents',
-  coupleAndThreeOrMoreChildren: 'CoupleAndThreeOrMoreDependents',
-} as const;
-
-const oldest = 64;
-/** Reads `Rating Area 11`. */
-const readArea = (text: string): number | undefined => {
-  const [, number] = /^(?:rating area )?(\d{1,4})$/i.exec(text) ?? [];
-  return number === undefined ? undefined : Number(number);
-};
-/** Reads the youngest age of `0-14`, `40` or `64 and over`. */
-const readAge = (text: string): number | undefined => {
-  const [, age] = /^(\d{1,2})(?:-\d+| and over)?$/i.exec(text) ?? [];
-  return age === undefined ? undefined : Math.min(Number(age), oldest);
-};
-/** 0, 9999 and 999999 are placeholders: such a plan is not sold. */
-const readRate = (text: string): number | undefined => {
-  const rate = readAmount(text);
-  return rate === undefined || rate === 0 || rate >= 9_999 ? undefined : rate;
-};
-
-/** The premiums of all plans, from three files: prices, where plans are sold, and the rating areas of counties. */
 export class CmsPremiums {
-  readonly #rates = new Map<string, Map<string, Rate>>();
-  readonly #serviceAreas = new Map<string, ServiceArea>();
-  readonly #places = new Map<string, readonly Place[]>();
-  readonly #report: (cell: UnreadableCell) => void;
+  readonly #files: PremiumFiles;
+  readonly #gaps: Gaps;
+  readonly #ratingAreas: RatingAreas;
+  readonly #serviceAreas: IssuerIndex<ServiceArea>;
+  readonly #rates: PlanRates;
+  readonly #unusedRates: Set<string>;
+  /** The variants of a plan follow each other, and share their premiums. */
+  #last: { readonly key: string; readonly premiums: Premium[] } | undefined;
 
-  private constructor(report: (cell: UnreadableCell) => void) {
-    this.#report = report;
+  private constructor(
+    files: PremiumFiles,
+    gaps: Gaps,
+    ratingAreas: RatingAreas,
+    serviceAreas: IssuerIndex<ServiceArea>,
+    rates: PlanRates,
+  ) {
+    this.#files = files;
+    this.#gaps = gaps;
+    this.#ratingAreas = ratingAreas;
+    this.#serviceAreas = serviceAreas;
+    this.#rates = rates;
+    this.#unusedRates = new Set(rates.keys());
   }
 
-  static async read(files: PremiumFiles, report: (cell: UnreadableCell) => void): Promise<CmsPremiums> {
-    const premiums = new CmsPremiums(report);
-    await premiums.#readRatingAreas(files.ratingAreas);
-    for await (const { row, cells } of readCmsRows(files.serviceAreas, 'ServiceAreaId', [
-      'CoverEntireState',
-    ])) {
-      premiums.#addServiceArea(row);
-      cells.forEach(report);
+  static async *read(files: PremiumFiles, states: States, gaps: Gaps): Reader<CmsPremiums> {
+    const ratingAreas = yield* readRatingAreas(files.ratingAreas, states);
+    const serviceAreas = yield* readServiceAreas(files.serviceAreas, states);
+    const rates = yield* readRates(files.rates, states);
+    return new CmsPremiums(files, gaps, ratingAreas, serviceAreas, rates);
+  }
+
+  hasRates({ standardId, planYear }: RatedPlan): boolean {
+    return this.#rates.has(toRateKey(standardId, planYear));
+  }
+
+  /** Returns the counties of a plan's service area; undefined for the whole state, and if they are not all known. */
+  listCounties(plan: RatedPlan): string[] | undefined {
+    const areas = this.#serviceAreas.find(plan, plan.serviceAreaId);
+    if (areas.length === 0 || areas.some((area) => area.isWholeState || area.isIncomplete)) return undefined;
+    return [...new Set(areas.flatMap(({ parts }) => parts.map(({ county }) => county)))].sort();
+  }
+
+  /** Returns the premiums of a plan by rating area and period, and adds to the gaps whatever they lack. */
+  find(plan: RatedPlan): Premium[] {
+    const key = JSON.stringify({ ...plan, name: undefined });
+    if (this.#last?.key !== key) this.#last = { key, premiums: this.#join(plan) };
+    return this.#last.premiums;
+  }
+
+  /** Adds to the gaps the rates that no plan has asked for. */
+  accountForRates(lacking: string): void {
+    for (const key of this.#unusedRates)
+      this.#gaps.add(`Rates in ${this.#files.rates.table.file} ${lacking}`, key);
+  }
+
+  #join(plan: RatedPlan): Premium[] {
+    const label = plan.name === undefined ? plan.standardId : `${plan.name} (${plan.standardId})`;
+    const rateFile = this.#files.rates.table.file;
+    const rateKey = toRateKey(plan.standardId, plan.planYear);
+    this.#unusedRates.delete(rateKey);
+    const groups = this.#rates.get(rateKey) ?? [];
+    const places = this.#findPlaces(plan, label);
+    const premiums: Premium[] = [];
+    for (const [ratingArea, where] of [...places].sort(([a], [b]) => a - b)) {
+      const periods = groups.filter((group) => group.ratingArea === ratingArea).sort(byFirstDay);
+      if (periods.length === 0 && groups.length > 0 && where.counties.size > 0)
+        this.#gaps.add(
+          `Plans without rates in ${rateFile} for a rating area that they serve`,
+          `${label}, rating area ${ratingArea}`,
+        );
+      for (const group of periods) {
+        const { prices, missing } = toPrices(group, plan.isChildOnly);
+        if (missing.length > 0)
+          this.#gaps.add(
+            `Rates missing from ${rateFile}, which are not quoted`,
+            `${label}, rating area ${ratingArea}, ${missing.join(' and ')}`,
+          );
+        if (prices === undefined) continue;
+        const { validFrom, validTo } = group;
+        const days =
+          periods.length === 1 && isWholeYear(group, plan.planYear) ? {} : present({ validFrom, validTo });
+        premiums.push({ ratingArea, ...toStoredPlaces(where), ...days, ...prices });
+      }
     }
-    for await (const { row, cells } of readCmsRows(files.rates, 'RatingAreaId', ['PlanId', 'Age'])) {
-      premiums.#addRate(row);
-      cells.forEach(report);
-    }
+    if (groups.length === 0 || (premiums.length === 0 && places.size > 0))
+      this.#gaps.add(`Plans without rates in ${rateFile}`, label);
     return premiums;
   }
 
-  async #readRatingAreas(file: CmsFile): Promise<void> {
-    const areas = new Map<string, { place: Place; state: string; row: Row; found: Set<number> }>();
-    for await (const { row, cells } of readCmsRows(file, 'Rating Area', ['State Code', 'FIPS County Code'])) {
-      const county = row.read('FIPS County Code', readCounty);
-      const ratingArea = row.read('Rating Area', readArea);
-      cells.forEach(this.#report);
-      if (county === undefined || ratingArea === undefined) continue;
-      const beginning = row.text('ZIP prefix');
-      const key = `${county}/${beginning}`;
-      const known = areas.get(key);
-      if (known === undefined) {
-        const place = { county, beginning, ratingArea };
-        areas.set(key, { place, state: row.text('State Code'), row, found: new Set([ratingArea]) });
-      } else if (!known.found.has(ratingArea)) {
-        if (known.found.size === 1) row.unreadable('Rating Area', `is the second one of county ${county}`);
-        known.found.add(ratingArea);
-        cells.forEach(this.#report);
+  /** Returns where a plan is sold, by rating area. */
+  #findPlaces(plan: RatedPlan, label: string): Map<number, Places> {
+    const areas = this.#serviceAreas.find(plan, plan.serviceAreaId);
+    const ofState = this.#ratingAreas.get(plan.state) ?? new Map<string, AreasByPrefix>();
+    const tables = this.#files.ratingAreas.map(({ table }) => table.file).join(' or ');
+    const isWholeState = areas.some((area) => area.isWholeState);
+    const parts = isWholeState
+      ? [...ofState.keys()].map((county) => ({ county, zipCodes: undefined }))
+      : areas.flatMap((area) => area.parts);
+    if (isWholeState && ofState.size === 0)
+      this.#gaps.add(`States without rating areas in ${tables}`, plan.state);
+
+    const places = new Map<number, Places>();
+    const add = (ratingArea: number, county: string, prefix: string) => {
+      const where = getOrAdd(places, ratingArea, () => ({ counties: new Set(), zipCodes: new Map() }));
+      if (prefix === '') where.counties.add(county);
+      else getOrAdd(where.zipCodes, county, () => new Set()).add(prefix);
+    };
+    for (const { county, zipCodes } of parts) {
+      const prefixes = [...(ofState.get(county) ?? [])];
+      if (prefixes.length === 0) this.#gaps.add(`Counties without a rating area in ${tables}`, county);
+      else if (zipCodes === undefined) for (const [prefix, area] of prefixes) add(area, county, prefix);
+      else {
+        for (const zipCode of zipCodes) {
+          const [, area] = prefixes.find(([prefix]) => zipCode.startsWith(prefix)) ?? [];
+          if (area === undefined) this.#gaps.add(`ZIP codes without a rating area in ${tables}`, zipCode);
+          else add(area, county, zipCode);
+        }
       }
     }
-    for (const { place, state, found } of areas.values())
-      if (found.size === 1) this.#places.set(state, [...(this.#places.get(state) ?? []), place]);
-  }
-
-  #addServiceArea(row: Row): void {
-    const columns = ['BusinessYear', 'StateCode', 'IssuerId', 'ServiceAreaId'];
-    const key = columns.map((column) => row.text(column)).join(' ');
-    const area = this.#serviceAreas.get(key) ?? {
-      isWholeState: false,
-      counties: new Set(),
-      zipCodes: new Map(),
-    };
-    this.#serviceAreas.set(key, area);
-    if (row.text('CoverEntireState').toLowerCase() === 'yes') {
-      area.isWholeState = true;
-      return;
-    }
-    const county = row.read('County', readCounty);
-    if (county === undefined) return;
-    if (row.text('PartialCounty').toLowerCase() !== 'yes') area.counties.add(county);
-    else area.zipCodes.set(county, row.text('ZipCodes').match(/\d{5}/g) ?? []);
-  }
-
-  #addRate(row: Row): void {
-    const ratingArea = row.read('RatingAreaId', readArea);
-    const [validFrom, validTo] = [
-      row.read('RateEffectiveDate', readDay),
-      row.read('RateExpirationDate', readDay),
-    ];
-    if (ratingArea === undefined) return;
-    const plan = `${row.text('BusinessYear')} ${row.text('PlanId')}`;
-    const rates = this.#rates.get(plan) ?? new Map<string, Rate>();
-    this.#rates.set(plan, rates);
-    const key = `${ratingArea} ${validFrom}`;
-    const rate: Rate = rates.get(key) ?? {
-      ratingArea,
-      validFrom,
-      validTo,
-      prices: new Float64Array(oldest + 1),
-    };
-    rates.set(key, rate);
-    if (row.text('Age').toLowerCase() === 'family option') {
-      const prices = Object.entries(familyColumns).map(([name, column]) => [
-        name,
-        readRate(row.text(column)),
-      ]);
-      rate.familyPrices = present(Object.fromEntries(prices));
-      return;
-    }
-    const age = row.read('Age', readAge);
-    if (age === undefined) return;
-    rate.prices[age] = readRate(row.text('IndividualRate')) ?? (rate.prices[age] || Number.NaN);
-    const tobacco = readRate(row.text('IndividualTobaccoRate'));
-    if (tobacco === undefined) return;
-    rate.tobaccoPrices ??= new Float64Array(oldest + 1);
-    rate.tobaccoPrices[age] = tobacco;
-  }
-
-  /** Returns the premiums of a plan, by rating area; none if it is not sold anywhere that is known. */
-  find(keys: PremiumKeys): Premium[] {
-    const rates = [...(this.#rates.get(`${keys.year} ${keys.standardId}`)?.values() ?? [])];
-    const area = this.#serviceAreas.get([keys.year, keys.state, keys.issuer, keys.serviceArea].join(' '));
-    if (area === undefined) return [];
-    const places = this.#places.get(keys.state) ?? [];
-    const hasPeriods = ({ ratingArea }: Rate) =>
-      rates.filter((rate) => rate.ratingArea === ratingArea).length > 1;
-    return rates
-      .toSorted((a, b) => a.ratingArea - b.ratingArea || (a.validFrom ?? '').localeCompare(b.validFrom ?? ''))
-      .flatMap((rate) => {
-        const where = toPlaces(
-          places.filter(({ ratingArea }) => ratingArea === rate.ratingArea),
-          area,
-        );
-        return where === undefined ? [] : toPremium(rate, where, hasPeriods(rate));
-      });
+    if (areas.length === 0)
+      this.#gaps.add(`Plans without a service area in ${this.#files.serviceAreas.table.file}`, label);
+    else if (places.size === 0) this.#gaps.add('Plans without a county that has a rating area', label);
+    return places;
   }
 }
 
-/** Returns where a plan is sold within a rating area; undefined if nowhere. */
-function toPlaces(
-  places: readonly Place[],
-  area: ServiceArea,
-): Pick<Premium, 'counties' | 'zipCodes'> | undefined {
-  const counties: string[] = [];
-  const zipCodes: ZipCodes = {};
-  for (const { county, beginning } of places) {
-    const isWhole = area.isWholeState || area.counties.has(county);
-    if (isWhole && beginning === '') counties.push(county);
-    const codes = isWhole
-      ? [beginning]
-      : (area.zipCodes.get(county) ?? []).filter((code) => code.startsWith(beginning));
-    if (!counties.includes(county) && codes.length > 0)
-      zipCodes[county] = [...(zipCodes[county] ?? []), ...codes];
-  }
-  const hasParts = Object.keys(zipCodes).length > 0;
-  if (counties.length === 0 && !hasParts) return undefined;
-  return { ...(counties.length > 0 && { counties: counties.sort() }), ...(hasParts && { zipCodes }) };
+const byFirstDay = (a: RateGroup, b: RateGroup): number =>
+  (a.validFrom ?? '').localeCompare(b.validFrom ?? '');
+
+function isWholeYear({ validFrom, validTo }: RateGroup, year: number): boolean {
+  return (
+    (validFrom === undefined || validFrom <= `${year}-01-01`) &&
+    (validTo === undefined || validTo >= `${year}-12-31`)
+  );
 }
 
-function toPremium(rate: Rate, where: ReturnType<typeof toPlaces>, hasPeriods: boolean): readonly Premium[] {
-  const { ratingArea, validFrom, validTo, familyPrices } = rate;
-  const prices = toAgePrices(rate.prices);
-  if (prices === undefined && Object.keys(familyPrices ?? {}).length === 0) return [];
-  const tobaccoPrices = rate.tobaccoPrices && toAgePrices(rate.tobaccoPrices);
-  const youngest = rate.prices.findIndex((price) => price > 0);
-  const lastAge = rate.prices.findIndex((price, age) => age > youngest && Number.isNaN(price)) - 1;
-  return [
-    {
-      ratingArea,
-      ...where,
-      ...(hasPeriods && present({ validFrom, validTo })),
-      ...present({ prices, familyPrices }),
-      ...(tobaccoPrices !== undefined && !equal(prices ?? null, tobaccoPrices) && { tobaccoPrices }),
-      ...(youngest >= 0 && lastAge >= 0 && { lastAge }),
-    },
-  ];
-}
-
-/** Leaves out the ages at which the price does not change. Returns undefined if there are none. */
-function toAgePrices(rates: AgeRates): Prices | undefined {
-  let last: number | undefined;
-  const changes = [...rates.entries()].filter(([, price]) => {
-    if (!(price > 0) || price === last) return false;
-    last = price;
-    return true;
+function toStoredPlaces({ counties, zipCodes }: Places): Pick<Premium, 'counties' | 'zipCodes'> {
+  const parts = [...zipCodes].filter(([county]) => !counties.has(county));
+  return present({
+    counties: counties.size === 0 ? undefined : [...counties].sort(),
+    zipCodes:
+      parts.length === 0
+        ? undefined
+        : Object.fromEntries(parts.map(([county, codes]) => [county, [...codes]])),
   });
-  return changes.length === 0 ? undefined : Object.fromEntries(changes);
 }
+
+export type PremiumKeys = Readonly<
+  Record<'year' | 'state' | 'issuer' | 'standardId' | 'serviceArea', string>
+>;

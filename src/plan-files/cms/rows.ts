@@ -1,35 +1,66 @@
-import { ExplainedError } from '../../lib/explained-error.ts';
-import { Row, textOf, type UnreadableCell } from '../sheets/row.ts';
+import { toState } from '../../plan/states.ts';
+import type { Finding, ReadOptions } from '../layout.ts';
+import { findNotation, readBatches } from '../sheets/header.ts';
+import { Row, type TableRow, textOf, type UnreadableCell } from '../sheets/row.ts';
 import type { Table } from '../sheets/table.ts';
-import { CmsColumns } from './columns.ts';
+import type { CmsFile } from './kinds.ts';
+import { stateOfPlan } from './values.ts';
 
-/** A file of CMS. */
-export type CmsFile = Table;
+/** Yields what is wrong with a file while it reads it, and returns what the file says. */
+export type Reader<Result> = AsyncGenerator<Finding, Result, undefined>;
+
+export type States = ReadOptions['states'];
+
+/** The rows that decide how a file writes `1,250` and `1/4/2026`. A second pass over millions would take too long. */
+const maxNotationRows = 2_000;
+/** The normalized names of columns with amounts or days. */
+const measured = /^(?:[tmd]ehb|sbc|copay|coins|individual|couple|primary)|effective|expiration/;
 
 /**
- * Yields each row of a file of CMS, with the cells that were found unreadable so far.
+ * Visits each row of the chosen states, and yields its unreadable cells.
  *
- * @param key a column by which the header is found: a title may stand above it
- * @throws {ExplainedError} if the file lacks a needed column
+ * @param visit gets the list to which these cells are added, and may take them out to report them with a plan
  */
-export async function* readCmsRows(table: CmsFile, key: string, needed: readonly string[]) {
-  const name = table.file;
-  let columns: CmsColumns | undefined;
-  let number = 0;
-  for await (const cells of table.rows()) {
-    number++;
-    if (cells.every((cell) => cell === '')) continue;
-    if (columns !== undefined) {
-      const unreadable: UnreadableCell[] = [];
-      const place = { file: name, row: number };
-      const row = new Row([{ cells, columns, place }], (cell) => unreadable.push(cell));
-      yield { row, number, columns, cells: unreadable };
-      continue;
+export async function* visitRows(
+  file: CmsFile,
+  states: States,
+  visit: (row: Row, source: TableRow, cells: UnreadableCell[]) => void,
+): Reader<void> {
+  const frame = { row: file.header.row, columns: file.columns };
+  const notation = await findNotation(toBeginning(file.table), frame, (name) => measured.test(name));
+  const isChosen = filterStates(file, states);
+  const cells: UnreadableCell[] = [];
+  const report = (cell: UnreadableCell) => cells.push(cell);
+  for await (const batch of readBatches(file.table, { ...frame, notation })) {
+    for (const source of batch) {
+      if (!isChosen(source)) continue;
+      visit(new Row([source], report), source, cells);
+      if (cells.length > 0) yield* cells.splice(0).map((cell): Finding => ({ kind: 'cell', cell }));
     }
-    const found = new CmsColumns(cells.map(textOf));
-    if (found.get(key) < 0) continue;
-    columns = found;
-    const missing = found.findMissing(needed);
-    if (missing !== undefined) throw new ExplainedError(`${name} lacks the column ${missing}.`);
   }
+}
+
+function toBeginning(table: Table): Table {
+  async function* batches() {
+    let count = 0;
+    for await (const batch of table.batches()) {
+      yield batch.slice(0, maxNotationRows - count);
+      count += batch.length;
+      if (count >= maxNotationRows) return;
+    }
+  }
+  return { ...table, batches };
+}
+
+/** Keeps a row whose state is unreadable, so that it gets named. */
+function filterStates({ columns }: CmsFile, states: States): (row: TableRow) => boolean {
+  if (states === undefined) return () => true;
+  const [stateAt, planAt] = [columns.get('StateCode'), columns.get('PlanId')];
+  const known = new Map<string, string | undefined>();
+  return ({ cells }) => {
+    const text = textOf(cells[stateAt]);
+    if (!known.has(text)) known.set(text, toState(text));
+    const state = known.get(text) ?? stateOfPlan(textOf(cells[planAt]));
+    return state === undefined || states.has(state);
+  };
 }

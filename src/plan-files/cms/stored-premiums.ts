@@ -1,35 +1,45 @@
 import { ExplainedError } from '../../lib/explained-error.ts';
-import type { UnreadableCell } from '../sheets/row.ts';
-import { type StatedPlan, statePremiums } from '../stated-plan.ts';
-import { CmsPremiums, type PremiumFiles, type PremiumKeys } from './premiums.ts';
-
-/** A stored plan, and what finds its premiums. */
-export interface StoredKeys {
-  readonly objectId: string;
-  readonly keys: PremiumKeys;
-}
+import type { Item, ReadOptions, StoredPlan } from '../layout.ts';
+import { statePremiums } from '../stated-plan.ts';
+import type { PremiumFiles } from './choose-files.ts';
+import { Gaps } from './gaps.ts';
+import { toRatedPlan } from './plan.ts';
+import { CmsPremiums, type PremiumKeys } from './premiums.ts';
 
 /**
- * Reads the premiums of plans that are stored already. Plans without any in the files keep theirs.
+ * Reads the premiums of plans that are stored already. Plans without rates in the files keep theirs.
  *
  * @throws {ExplainedError} if stored plans are not to be changed
  */
 export async function* readStoredPremiums(
   files: PremiumFiles,
-  report: (cell: UnreadableCell) => void,
-  listStored: (() => Promise<readonly StoredKeys[]>) | undefined,
-): AsyncGenerator<StatedPlan> {
-  if (listStored === undefined)
+  { stored, states }: ReadOptions,
+): AsyncGenerator<Item> {
+  if (stored === undefined)
     throw new ExplainedError(
-      'These files only have prices. Add the file Plan Attributes or, in a terminal, the option --replace.',
+      'These files only have rates. Add the Plan Attributes file or, in a terminal, the option --replace.',
     );
-  const premiums = await CmsPremiums.read(files, report);
+  const gaps = new Gaps();
+  const premiums = yield* CmsPremiums.read(files, states, gaps);
+  const plans: StoredPlan[] = await Array.fromAsync(stored);
   // An export has the plans that were changed last at its end. An interrupted import would then continue behind others.
-  const stored = (await listStored()).toSorted((a, b) => (a.objectId < b.objectId ? -1 : 1));
-  for (const { objectId, keys } of stored) {
-    const found = premiums.find(keys);
+  for (const plan of plans.sort((a, b) => (a.objectId < b.objectId ? -1 : 1))) {
+    const hiosPlanId = plan.attributes?.['hiosPlanId'];
+    const rated = hiosPlanId === undefined ? undefined : toRatedPlan(hiosPlanId, plan);
+    if (rated === undefined || !premiums.hasRates(rated)) continue;
+    const found = premiums.find(rated);
     if (found.length === 0) continue;
-    const { standardId: id, year: planYear } = keys;
-    yield statePremiums(objectId, { id, planYear, revision: undefined, premiums: found, cells: [] });
+    const [id, planYear] = [rated.standardId, String(rated.planYear)];
+    yield {
+      kind: 'plan',
+      plan: statePremiums(plan.objectId, { id, planYear, revision: undefined, premiums: found, cells: [] }),
+    };
   }
+  premiums.accountForRates('whose plan is not stored');
+  yield* gaps.list();
+}
+
+export interface StoredKeys {
+  readonly objectId: string;
+  readonly keys: PremiumKeys;
 }

@@ -1,0 +1,117 @@
+/** Reads rows of the Benefits and Cost Sharing file. */
+import { type Price, readPrice } from '../../plan/cost-sharing.ts';
+import { type BenefitDraft, present } from '../../plan/make.ts';
+import { assignCodes } from '../../plan/service-codes.ts';
+import { readCovered, readLimit, readText, readYesNo, saysNothing } from '../sheets/cells.ts';
+import type { Row, UnreadableCell } from '../sheets/row.ts';
+import { readName } from './values.ts';
+
+/** Returns the columns with the price of a benefit in a network tier. */
+const toPriceColumns = (tier: string) => ({
+  copay: `Copay${tier}`,
+  coinsurance: `Coins${tier}`,
+  /** Until 2015, a column of its own said whether a price in network applies after the deductible. */
+  isAfter: `IsSubjToDed${tier.replace('Inn', '')}`,
+});
+
+const firstTier = toPriceColumns('InnTier1');
+const otherTiers = [
+  ['in-network-2', toPriceColumns('InnTier2')],
+  ['out-of-network', toPriceColumns('OutofNet')],
+] as const;
+
+/** All columns that decide what a benefit is. */
+const benefitColumns = [
+  'BenefitName',
+  'IsCovered',
+  'IsExclFromInnMOOP',
+  'LimitQty',
+  'LimitUnit',
+  'Exclusions',
+  'Explanation',
+  ...[firstTier, ...otherTiers.map(([, columns]) => columns)].flatMap(Object.values<string>),
+];
+
+/** The files of a year have 1.5 million benefits, most of them many times. Plans share those that are the same. */
+export class Benefits {
+  readonly #known = new Map<string, BenefitDraft>();
+
+  /**
+   * Returns undefined if the row does not say whether the plan covers the benefit.
+   *
+   * @param unreadable the list to which the row adds its unreadable cells
+   */
+  read(row: Row, unreadable: readonly UnreadableCell[]): BenefitDraft | undefined {
+    const key = benefitColumns.map((column) => row.text(column)).join('\0');
+    const known = this.#known.get(key);
+    if (known !== undefined) return known;
+    const benefit = readBenefit(row);
+    if (benefit !== undefined && unreadable.length === 0) this.#known.set(key, benefit);
+    return benefit;
+  }
+}
+
+function readBenefit(row: Row): BenefitDraft | undefined {
+  const name = row.require('BenefitName', readName);
+  // The federal files leave the cell blank for most benefits that are not covered.
+  const covered = row.isBlank('IsCovered') ? false : row.require('IsCovered', readCovered);
+  if (name === undefined || covered === undefined) return undefined;
+  const readNote = (column: string) => row.read(column, readText)?.replaceAll('\\n', '\n');
+  return {
+    name,
+    covered,
+    ...(covered && readTerms(row)),
+    ...present({
+      limit: readQuantity(row),
+      exclusions: readNote('Exclusions'),
+      notes: readNote('Explanation'),
+    }),
+  };
+}
+
+function readTerms(row: Row): Partial<BenefitDraft> {
+  const tiers = otherTiers.flatMap(([tier, columns]) => {
+    const price = readTierPrice(row, columns);
+    return price === undefined ? [] : [{ tier, ...price }];
+  });
+  return {
+    ...readTierPrice(row, firstTier),
+    ...(tiers.length > 0 && { otherTiers: tiers }),
+    ...(row.read('IsExclFromInnMOOP', readYesNo) && { isExcludedFromOutOfPocketLimit: true }),
+  };
+}
+
+function readTierPrice(row: Row, columns: typeof firstTier): Price | undefined {
+  const price = readPrice(
+    row.text(columns.copay),
+    row.text(columns.coinsurance),
+    (cell) => row.unreadable(columns[cell]),
+    (cell) => row.notation(columns[cell]),
+  );
+  const isAfter = price?.deductibleApplies === 'no' && row.read(columns.isAfter, readYesNo);
+  return isAfter ? { ...price, deductibleApplies: 'first' } : price;
+}
+
+function readQuantity(row: Row): BenefitDraft['limit'] {
+  const unit = row.text('LimitUnit');
+  const parse = (quantity: string) => readLimit(quantity, unit, row.notation('LimitQty'));
+  return saysNothing(unit) ? row.read('LimitQty', parse) : row.require('LimitQty', parse, 'limit');
+}
+
+/** Terms of single benefits that the Plan Attributes file states. */
+export type Caps = Pick<BenefitDraft, 'freeVisits' | 'copayVisits' | 'maxCopayDays' | 'maxCoinsurance'>;
+
+const otherStays = ['childbirth', 'mental-health-inpatient', 'substance-use-inpatient'];
+
+/** Adds each cap to the benefits that it is meant for. */
+export function applyCaps(benefits: readonly BenefitDraft[], caps: Caps): readonly BenefitDraft[] {
+  if (Object.keys(caps).length === 0) return benefits;
+  const { freeVisits, copayVisits, maxCopayDays, maxCoinsurance } = caps;
+  return [...assignCodes(benefits)].map(([code, benefit]) => {
+    if (!benefit.covered) return benefit;
+    if (code === 'primary-care') return { ...benefit, ...present({ freeVisits, copayVisits }) };
+    if (code === 'specialty-drugs') return { ...benefit, ...present({ maxCoinsurance }) };
+    const isCapped = code === 'hospital-stay' || (otherStays.includes(code) && benefit.per === 'day');
+    return isCapped ? { ...benefit, ...present({ maxCopayDays }) } : benefit;
+  });
+}

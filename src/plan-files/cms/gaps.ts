@@ -1,0 +1,22 @@
+import type { Finding } from '../layout.ts';
+import { getOrAdd } from './values.ts';
+
+const maxExamples = 10;
+
+/** Collects what is missing from an import, to say each kind of gap once. */
+export class Gaps {
+  readonly #examples = new Map<string, Set<string>>();
+
+  /** @param kind a plural, such as "Plans without rates in rates.csv" */
+  add(kind: string, example: string): void {
+    getOrAdd(this.#examples, kind, () => new Set()).add(example);
+  }
+
+  list(): Finding[] {
+    return [...this.#examples].map(([kind, all]) => {
+      const examples = [...all].slice(0, maxExamples);
+      if (all.size > maxExamples) examples.push('…');
+      return { kind: 'gap', text: `${kind} (${all.size.toLocaleString('en-US')}): ${examples.join('; ')}.` };
+    });
+  }
+}

@@ -1,0 +1,176 @@
+/** Reads the Rate file. */
+import { type FamilyTier, familyTiers } from '../../plan/household.ts';
+import { ageBands } from '../../plan/premium.ts';
+import { readAmount, readDay, readRatingArea, readWhole, readYear } from '../sheets/cells.ts';
+import type { Notation } from '../sheets/notation.ts';
+import type { Row } from '../sheets/row.ts';
+import type { CmsFile } from './kinds.ts';
+import { type Reader, type States, visitRows } from './rows.ts';
+import { getOrAdd, readName } from './values.ts';
+
+/** What stands in place of a rate: no row or a blank cell; a placeholder such as 9999; a cell that has been named. */
+export const [absent, notSold, unknown] = [0, -1, -2];
+
+/** Rates by position. The files of a year have 2.2 million, and maps would take ten times the memory. */
+export class RateList {
+  readonly rates: Float64Array;
+  readonly #rows: Int32Array;
+
+  constructor(length: number) {
+    this.rates = new Float64Array(length);
+    this.#rows = new Int32Array(length);
+  }
+
+  /** Puts the rate in a cell at some positions. One that gets two different rates is unknown. */
+  read(
+    row: Row,
+    number: number,
+    column: string,
+    parse: typeof readAgeRate,
+    positions: readonly number[],
+  ): void {
+    const cell = row.cell(column, parse);
+    const rate = cell.kind === 'unreadable' ? unknown : cell.value;
+    if (rate === undefined) return;
+    for (const at of positions) {
+      const earlier = this.rates[at] ?? absent;
+      if (earlier === absent) {
+        this.rates[at] = rate;
+        this.#rows[at] = number;
+      } else if (earlier !== rate && earlier !== unknown) {
+        row.unreadable(
+          column,
+          `contradicts ${earlier === notSold ? 'a placeholder' : earlier.toFixed(2)} in row ${this.#rows[at]}`,
+        );
+        this.rates[at] = unknown;
+      }
+    }
+  }
+}
+
+/** The rates of a plan in one rating area and period. */
+export interface RateGroup {
+  readonly ratingArea: number;
+  readonly validFrom: string | undefined;
+  readonly validTo: string | undefined;
+  /** In the order of `ageBands`. */
+  byAge?: RateList;
+  tobaccoByAge?: RateList;
+  /** In the order of `familyTiers`. */
+  byTier?: RateList;
+  /** Whether the file says that tobacco users pay more, even if it lacks their rates. */
+  ratesTobacco?: true;
+  /** Whether "65 and over" has a placeholder. */
+  endsAt64?: true;
+}
+
+/** By `toRateKey`. */
+export type PlanRates = ReadonlyMap<string, readonly RateGroup[]>;
+
+export const toRateKey = (standardId: string, planYear: number): string => `${standardId} in ${planYear}`;
+
+const tierColumns: Readonly<Record<FamilyTier, string>> = {
+  adult: 'IndividualRate',
+  adultAndOneChild: 'PrimarySubscriberAndOneDependent',
+  adultAndTwoChildren: 'PrimarySubscriberAndTwoDependents',
+  adultAndThreeOrMoreChildren: 'PrimarySubscriberAndThreeOrMoreDependents',
+  couple: 'Couple',
+  coupleAndOneChild: 'CoupleAndOneDependent',
+  coupleAndTwoChildren: 'CoupleAndTwoDependents',
+  coupleAndThreeOrMoreChildren: 'CoupleAndThreeOrMoreDependents',
+};
+
+export async function* readRates(file: CmsFile, states: States): Reader<PlanRates> {
+  const plans = new Map<string, RateGroup[]>();
+  const keyColumns = ['BusinessYear', 'PlanId', 'RatingAreaId', 'RateEffectiveDate', 'RateExpirationDate'];
+  let last: { readonly texts: readonly string[]; readonly group: RateGroup } | undefined;
+  yield* visitRows(file, states, (row, { place }) => {
+    // The ages of a group usually follow each other, and reading its days again for each would take most of the time.
+    if (!last?.texts.every((text, at) => text === row.text(keyColumns[at] ?? ''))) {
+      const group = openGroup(plans, row);
+      last = group && { group, texts: keyColumns.map((column) => row.text(column)) };
+    }
+    if (last !== undefined) addRates(last.group, row, place.row);
+  });
+  return plans;
+}
+
+function openGroup(plans: Map<string, RateGroup[]>, row: Row): RateGroup | undefined {
+  const planYear = row.require('BusinessYear', readYear);
+  const id = row.require('PlanId', readName);
+  const ratingArea = row.require('RatingAreaId', readRatingArea);
+  const [from, to] = [row.cell('RateEffectiveDate', readDay), row.cell('RateExpirationDate', readDay)];
+  if (planYear === undefined || id === undefined || ratingArea === undefined) return undefined;
+  if (from.kind === 'unreadable' || to.kind === 'unreadable') return undefined;
+  if (from.value !== undefined && to.value !== undefined && to.value < from.value) {
+    row.unreadable('RateExpirationDate', `is before ${from.value}`);
+    return undefined;
+  }
+  const groups = getOrAdd(plans, toRateKey(id, planYear), () => []);
+  const known = groups.find((group) => group.ratingArea === ratingArea && group.validFrom === from.value);
+  if (known === undefined) {
+    groups.push({ ratingArea, validFrom: from.value, validTo: to.value });
+    return groups.at(-1);
+  }
+  if (known.validTo === to.value) return known;
+  row.unreadable('RateExpirationDate', 'contradicts an earlier row with the same effective date');
+  return undefined;
+}
+
+function addRates(group: RateGroup, row: Row, number: number): void {
+  // State-based exchanges leave the age of family tiers blank.
+  if (/^family option$/i.test(row.text('Age')) || (row.isBlank('Age') && !row.isBlank(tierColumns.couple))) {
+    group.byTier ??= new RateList(familyTiers.length);
+    for (const [at, tier] of familyTiers.entries())
+      group.byTier.read(row, number, tierColumns[tier], readTierRate, [at]);
+    return;
+  }
+  group.byAge ??= new RateList(ageBands.length);
+  const ages = row.require('Age', readAges);
+  if (ages === undefined) return;
+  if (ages.from > 64 && row.read('IndividualRate', readAgeRate) === notSold) {
+    group.endsAt64 = true;
+    return;
+  }
+  const positions = toPositions(ages);
+  group.byAge.read(row, number, 'IndividualRate', readAgeRate, positions);
+  if (/^tobacco user/i.test(row.text('Tobacco'))) group.ratesTobacco = true;
+  if (row.isBlank('IndividualTobaccoRate')) return;
+  group.tobaccoByAge ??= new RateList(ageBands.length);
+  group.tobaccoByAge.read(row, number, 'IndividualTobaccoRate', readAgeRate, positions);
+}
+
+interface Ages {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Reads `40`, `0-14`, `64 and over` or `64+`. */
+function readAges(text: string): Ages | undefined {
+  const [, first = '', last, orOlder] = /^(.+?)(?: ?[-\u2013] ?([1-9]\d)|( and over|\+))?$/i.exec(text) ?? [];
+  const from = readWhole(first);
+  if (from === undefined || from > 65) return undefined;
+  const to = orOlder === undefined ? Number(last ?? from) : 65;
+  return to < from ? undefined : { from, to };
+}
+
+function toPositions({ from, to }: Ages): number[] {
+  const toPosition = (age: number) => ageBands.findLastIndex((band) => band <= age);
+  const positions: number[] = [];
+  for (let at = toPosition(from), last = toPosition(to); at <= last; at++) positions.push(at);
+  return positions;
+}
+
+/** Insurers must fill every cell, and file 0, 0.01, 9999, 99999.99 and the like for people who cannot buy a plan. */
+function readRate(text: string, notation: Notation, highest: number): number | undefined {
+  // Some rates are not rounded. `412.125` cannot be thousands of dollars, unless it is a placeholder.
+  const isUnrounded = /^\d{2,3}\.\d{3}$/.test(text) && !/^[9.]+$/.test(text);
+  const rate = isUnrounded ? Number(text) : readAmount(text, notation);
+  if (rate === undefined) return undefined;
+  if (rate <= 0.01 || (rate >= 9_999 && /^9+$/.test(String(Math.floor(rate))))) return notSold;
+  return rate > highest ? undefined : rate;
+}
+
+const readAgeRate = (text: string, notation: Notation): number | undefined => readRate(text, notation, 9_999);
+const readTierRate = (text: string, notation: Notation): number | undefined =>
+  readRate(text, notation, 30_000);
