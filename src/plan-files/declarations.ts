@@ -84,13 +84,12 @@ export class Declarations {
       market.renewals = [...(market.renewals ?? []), ...fact.renewals];
       return;
     }
-    for (const { objectId, mayBeBenchmark } of fact.plans) {
-      if (!mayBeBenchmark) continue;
+    for (const { objectId, benchmark: kind, counties = [] } of fact.plans) {
+      if (kind === undefined) continue;
       // Stays if the plan cannot be read, so that quotes notice that it is missing.
-      if (!market.benchmarkPlans.has(objectId))
-        market.benchmarkPlans.set(objectId, { kind: 'silver', counties: [] });
+      if (!market.benchmarkPlans.has(objectId)) market.benchmarkPlans.set(objectId, { kind, counties });
       // Files without silver plans say nothing about the benchmark.
-      if (this.#scope === 'listed') market.isWhole = true;
+      if (this.#scope === 'listed' && kind === 'silver') market.isWhole = true;
     }
   }
 

@@ -173,7 +173,3 @@ function toStoredPlaces({ counties, zipCodes }: Places): Pick<Premium, 'counties
         : Object.fromEntries(parts.map(([county, codes]) => [county, [...codes]])),
   });
 }
-
-export type PremiumKeys = Readonly<
-  Record<'year' | 'state' | 'issuer' | 'standardId' | 'serviceArea', string>
->;

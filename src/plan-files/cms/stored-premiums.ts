@@ -4,7 +4,7 @@ import { statePremiums } from '../stated-plan.ts';
 import type { PremiumFiles } from './choose-files.ts';
 import { Gaps } from './gaps.ts';
 import { toRatedPlan } from './plan.ts';
-import { CmsPremiums, type PremiumKeys } from './premiums.ts';
+import { CmsPremiums } from './premiums.ts';
 
 /**
  * Reads the premiums of plans that are stored already. Plans without rates in the files keep theirs.
@@ -37,9 +37,4 @@ export async function* readStoredPremiums(
   }
   premiums.accountForRates('whose plan is not stored');
   yield* gaps.list();
-}
-
-export interface StoredKeys {
-  readonly objectId: string;
-  readonly keys: PremiumKeys;
 }
