@@ -68,7 +68,7 @@ test('finds services of both kinds by the beginnings of words', () => {
   expect(findServices(plan, 'physicals').map(toPrice)).toEqual(['No charge']);
   expect(findServices(plan, 'baby').map(toPrice)).toEqual(['No charge after deductible']);
   for (const words of ['xray', 'X-rays', 'x ray', 'medica atencion']) {
-    expect(findServices(plan, words).map(toPrice)).toEqual(['$80']);
+    expect(findServices(plan, words).map(toPrice)).toEqual(['$80 copay']);
   }
   expect(findServices(plan, '')).toEqual([]);
 });

@@ -2,12 +2,16 @@ import { ExplainedError } from '../lib/explained-error.ts';
 import { cmsFiles } from './cms/layout.ts';
 import type { Item, Layout, ReadOptions } from './layout.ts';
 import { type NamedFile, nameOf } from './sheets/decode.ts';
+import { nameTable } from './sheets/row.ts';
 import { openTables, type Table } from './sheets/table.ts';
 import { requiredColumns } from './table/columns.ts';
 import { simpleTables } from './table/layout.ts';
+import { explainUnreadLayout } from './unread-layouts.ts';
 
 /** A table has the first layout that matches. Simple tables come first, because their other columns may have any name. */
 const layouts: readonly Layout[] = [simpleTables, cmsFiles];
+
+const hasNoHeader = `has no header with the columns ${requiredColumns.join(', ')}.`;
 
 export interface PlanFiles {
   /** Reads the files, each time from the beginning. */
@@ -22,21 +26,23 @@ export interface PlanFiles {
  */
 export async function openFiles(files: readonly NamedFile[]): Promise<PlanFiles | undefined> {
   const found = new Map<Layout, Table[]>();
+  const notes: string[] = [];
   for (const file of files) {
     const tables = await openTables(file);
     if (tables === undefined && files.length === 1) return undefined;
     if (tables === undefined)
       throw new ExplainedError(`${nameOf(file)} is not a table. Import it by itself.`);
-    const byLayout = Map.groupBy(tables, (table) => layouts.find((layout) => layout.matches(table)));
-    // A workbook may have other sheets, such as instructions.
-    byLayout.delete(undefined);
-    if (byLayout.size === 0)
-      throw new ExplainedError(
-        `${nameOf(file)} has no header with the columns ${requiredColumns.join(', ')}.`,
-      );
-    for (const layout of layouts) {
-      const matched = byLayout.get(layout);
-      if (matched !== undefined) found.set(layout, [...(found.get(layout) ?? []), ...matched]);
+    const skipped: Table[] = [];
+    for (const table of tables) {
+      const layout = findLayout(table);
+      if (layout === undefined) skipped.push(table);
+      else found.set(layout, [...(found.get(layout) ?? []), table]);
+    }
+    if (skipped.length === tables.length) throw new ExplainedError(explainSkipped(nameOf(file), skipped));
+    for (const table of skipped) {
+      // A workbook may have other sheets, such as instructions.
+      const reason = explainUnreadLayout(table) ?? (table.sheet === undefined ? hasNoHeader : undefined);
+      if (reason !== undefined) notes.push(`${nameTable(table)} was skipped. It ${reason}`);
     }
   }
   if (found.size === 0) return undefined;
@@ -47,7 +53,23 @@ export async function openFiles(files: readonly NamedFile[]): Promise<PlanFiles 
   }
   return {
     async *read(options) {
+      for (const text of notes) yield { kind: 'note', text };
       for (const [layout, tables] of found) yield* layout.read(tables, options);
     },
   };
+}
+
+function findLayout(table: Table): Layout | undefined {
+  // CMS files have columns for services, too.
+  if (explainUnreadLayout(table) !== undefined) return cmsFiles.matches(table) ? cmsFiles : undefined;
+  return layouts.find((layout) => layout.matches(table));
+}
+
+/** Says why no table of a file can be imported. */
+function explainSkipped(file: string, tables: readonly Table[]): string {
+  for (const table of tables) {
+    const reason = explainUnreadLayout(table);
+    if (reason !== undefined) return `${table.file} ${reason}`;
+  }
+  return `${file} ${hasNoHeader}`;
 }

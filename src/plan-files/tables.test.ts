@@ -90,21 +90,6 @@ test('names what is wrong with a table', async () => {
   await expect(convertFiles({ 'plans.csv': table }, true)).rejects.toThrow('plans.csv row 3 has no plan.');
 });
 
-test('says what to do with archives, as CMS publishes them, and with other spreadsheets', async () => {
-  const toZip = (name: string) => {
-    const zip = Buffer.alloc(30 + name.length);
-    zip.write('PK\u0003\u0004');
-    zip.writeUInt16LE(name.length, 26);
-    zip.write(name, 30);
-    return zip;
-  };
-  const files = { 'plans.zip': toZip('plan-attributes-puf.csv'), 'benefits.zip': toZip('benefits.csv') };
-  await expect(convertFiles(files)).rejects.toThrow('.zip is a zip archive. Unpack it first.');
-  const secret = Buffer.from('\uCFD0\uE011EncryptedPackage', 'utf16le');
-  await expect(convertFiles({ 'plans.xlsx': secret })).rejects.toThrow('plans.xlsx has a password.');
-  await expect(convertFiles({ 'plans.ods': toZip('mimetype') })).rejects.toThrow('Excel Workbook (.xlsx)');
-});
-
 const header = 'plan,planYear,planName,planType,state,validFrom,deductible,benefit,covered,copay,coinsurance';
 /** A table in which every row names its plan. */
 const withRows = (...rows: readonly string[]) => `${[header, ...rows].join('\n')}\n`;

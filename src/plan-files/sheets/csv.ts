@@ -1,11 +1,13 @@
 import { CsvError, type Options, parse } from 'csv-parse';
 import { ExplainedError } from '../../lib/explained-error.ts';
-import { readChunks, requireUtf8, toUtf8 } from './decode.ts';
+import { type Chunks, requireUtf8, toUtf8 } from './decode.ts';
 import type { Cell } from './row.ts';
 
 /** Without `record_delimiter`, the first line end of a file would have to be that of all others. */
 const csvFormat = {
   relax_column_count: true,
+  // A quote without its end would otherwise gather the rest of the file.
+  max_record_size: 2 ** 20,
   // A name may contain an inch sign.
   relax_quotes: true,
   record_delimiter: ['\r\n', '\n', '\r'],
@@ -16,14 +18,17 @@ const csvFormat = {
  *
  * @throws {ExplainedError} while they are read, if the file is not in UTF-8 or has a quote without its end
  */
-export async function* parseCsv(file: Blob, delimiter: string): AsyncGenerator<Cell[][], void, undefined> {
+export async function* parseCsv(
+  source: Chunks,
+  delimiter: string,
+): AsyncGenerator<Cell[][], void, undefined> {
   let records: Cell[][] = [];
   const parser = parse({ ...csvFormat, delimiter });
   parser.on('data', (record: string[]) => records.push(record.map(toCell)));
   const ended = new Promise<void>((resolve, reject) => parser.on('end', resolve).on('error', reject));
   const write = (text: string) => new Promise<unknown>((resolve) => parser.write(text, resolve));
   try {
-    for await (const text of requireUtf8(toUtf8(readChunks(file)))) {
+    for await (const text of requireUtf8(toUtf8(source))) {
       await Promise.race([write(text), ended]);
       yield records;
       records = [];

@@ -11,12 +11,17 @@ export const nameOf = ({ name = '' }: NamedFile): string => name.slice(name.last
 export const readChunks = (file: Blob): Chunks => readStream(file.stream());
 
 /** Yields the chunks of a stream, which not every browser can iterate over. */
-async function* readStream(stream: ReadableStream<Uint8Array>): Chunks {
+export async function* readStream(stream: ReadableStream<Uint8Array>): Chunks {
   const reader = stream.getReader();
-  for (;;) {
-    const { done, value } = await reader.read();
-    if (done) return;
-    yield value;
+  try {
+    for (;;) {
+      const { done, value } = await reader.read();
+      if (done) return;
+      yield value;
+    }
+  } finally {
+    // If the stream has failed, `read` has already thrown the same error.
+    reader.cancel().catch(() => {});
   }
 }
 
@@ -93,8 +98,12 @@ export async function peek(
     beginning = longer;
   }
   async function* whole() {
-    yield beginning;
-    yield* { [Symbol.asyncIterator]: () => rest };
+    try {
+      yield beginning;
+      yield* { [Symbol.asyncIterator]: () => rest };
+    } finally {
+      await rest.return?.();
+    }
   }
   return { beginning, whole: whole() };
 }

@@ -5,6 +5,9 @@ import type { Cell } from './row.ts';
 const firstDay = 61;
 const lastDay = 2_958_465;
 
+/** The usual formats of amounts, which need no formatter: it would take most of the time of a large sheet. */
+const plainAmount = /^(?:"\$"|\\?\$)?(?:#,##)?0(?:\.0+)?(?:_\))?(?:;|$)/;
+
 /**
  * Says what a number means, judged by what its format shows. Where that contradicts the number, as `1.5M` does for a
  * million and a half, it is a fault.
@@ -13,7 +16,7 @@ export function showNumber(value: number, pattern: string, date1904: boolean): C
   const exact = write(value);
   // Spreadsheets keep fifteen digits: longer numbers, such as ids, have lost their end.
   if (Math.abs(value) >= 1e15) return fault(exact);
-  if (pattern === 'General') return number(exact);
+  if (pattern === 'General' || (value > 0 && plainAmount.test(pattern))) return number(exact);
   // Currencies do not change what a number means.
   const shown = format(pattern.replace(/\[\$[^\]]*\]|\\?\p{Sc}/gu, ''), value, { throws: false }).trim();
   const { type, day, month, year } = getFormatDateInfo(pattern);

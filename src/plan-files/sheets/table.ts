@@ -1,8 +1,9 @@
 import { ExplainedError } from '../../lib/explained-error.ts';
 import { parseCsv } from './csv.ts';
-import { type NamedFile, nameOf, peek, readChunks, toUtf8 } from './decode.ts';
+import { type Chunks, type NamedFile, nameOf, readChunks, toUtf8 } from './decode.ts';
 import type { Cell } from './row.ts';
-import { readWorkbook } from './workbook.ts';
+import { readWorkbook, saveAsXlsx } from './workbook.ts';
+import { openZip, type ZipEntry } from './zip.ts';
 
 type Rows = readonly (readonly Cell[])[];
 
@@ -22,26 +23,107 @@ export interface Table {
 const maxRowsAboveHeader = 20;
 /** How much of a file may show what it is. */
 const maxBeginningBytes = 65_536;
+/** A workbook is not read from front to back, so one in an archive is held in memory, still packed. */
+const maxInnerWorkbookBytes = 128 * 2 ** 20;
 
 /**
- * Opens the tables of a file: CSV, or the visible sheets of a workbook. Returns undefined for other text, such as JSON.
+ * Opens the tables of a file: CSV, the visible sheets of a workbook, or those of the files in a zip archive. Returns
+ * undefined for other text, such as JSON.
  *
- * @throws {ExplainedError} if the file is neither text nor a workbook
+ * @throws {ExplainedError} if the file is none of these, or damaged
  */
 export async function openTables(file: NamedFile): Promise<readonly Table[] | undefined> {
-  const raw = await peek(readChunks(file), (bytes) => bytes.length >= maxBeginningBytes);
-  const start = new TextDecoder('latin1').decode(raw.beginning);
-  if (start.startsWith('PK\u0003\u0004')) {
-    if (/^[ -~]+\.(csv|txt|json|ndjson)/i.test(start.slice(30)))
-      throw new ExplainedError(`${nameOf(file)} is a zip archive. Unpack it first.`);
-    return await openWorkbook(file);
+  const name = nameOf(file);
+  const entries = await openIfZip(file, name);
+  if (entries !== undefined) return await (isWorkbook(entries) ? openWorkbook : openArchive)(entries, name);
+  const read = () => readChunks(file);
+  const delimiter = await sniffDelimiter(read(), name);
+  return delimiter === undefined ? undefined : [await openCsv(read, name, delimiter)];
+}
+
+async function openIfZip(file: Blob, name: string): Promise<ZipEntry[] | undefined> {
+  const mark = new Uint8Array(await file.slice(0, 4).arrayBuffer()).toHex();
+  if (mark === '504b0304' || mark === '504b0506') return await openZip(file, name);
+  if (mark !== 'd0cf11e0') return undefined;
+  // Excel keeps a workbook with a password in the container of its old format.
+  if (new TextDecoder('utf-16le').decode(await file.arrayBuffer()).includes('EncryptedPackage'))
+    throw new ExplainedError(`${name} has a password. Open it in Excel, remove the password, and save it.`);
+  throw new ExplainedError(`${name} is in the format of Excel 97-2003. ${saveAsXlsx}`);
+}
+
+/** OpenDocument files have a `mimetype`; `readWorkbook` says what to do with them. */
+const isWorkbook = (entries: readonly ZipEntry[]): boolean =>
+  entries.some(({ path }) => path === '[Content_Types].xml' || path === 'mimetype');
+
+async function openWorkbook(entries: readonly ZipEntry[], name: string): Promise<Table[]> {
+  const tables: Table[] = [];
+  for (const sheet of await readWorkbook(entries, name))
+    tables.push(await toTable(name, sheet.name, sheet.batches));
+  return tables;
+}
+
+/** What macOS and Excel add to a folder, and what publishers add to their data. */
+const isExtra = (path: string): boolean =>
+  /(?:^|\/)(?:__MACOSX\/|\.[^./]|~\$)|read[ _-]?me[^/]*$/i.test(path);
+
+async function openArchive(entries: readonly ZipEntry[], archive: string): Promise<Table[]> {
+  const tables: Table[] = [];
+  for (const entry of entries.filter(({ path }) => !isExtra(path))) {
+    const name = `${archive}/${entry.path}`;
+    if (/\.(?:zip|gz)$/i.test(name))
+      throw new ExplainedError(`${archive} contains another archive, ${entry.path}. Unpack it first.`);
+    if (/\.(?:xls[xmb]?|ods)$/i.test(name)) tables.push(...(await openInnerWorkbook(entry, name)));
+    else if (/\.(?:csv|tsv|txt)$/i.test(name)) {
+      // The checksum comes last, and by then an import would have stored damaged rows.
+      for await (const _ of entry.read());
+      tables.push(await openCsv(entry.read, name, (await sniffDelimiter(entry.read(), name)) ?? ','));
+    }
   }
-  if (start.startsWith('\u00D0\u00CF\u0011\u00E0')) return await openWorkbook(file);
-  const { beginning } = await peek(toUtf8(raw.whole), (bytes) => bytes.length >= maxBeginningBytes);
-  const delimiter = findDelimiter(new TextDecoder().decode(beginning).trimStart());
-  return delimiter === undefined
-    ? undefined
-    : [await toTable(nameOf(file), undefined, () => parseCsv(file, delimiter))];
+  if (tables.length === 0)
+    throw new ExplainedError(
+      `${archive} contains no CSV or xlsx file. Unpack other files, such as JSON, first.`,
+    );
+  return tables;
+}
+
+async function openInnerWorkbook(entry: ZipEntry, name: string): Promise<Table[]> {
+  if (entry.size > maxInnerWorkbookBytes)
+    throw new ExplainedError(`${name} is larger than 128 MiB. Unpack it first.`);
+  const bytes = new Uint8Array(entry.size);
+  let length = 0;
+  for await (const chunk of entry.read()) {
+    bytes.set(chunk, length);
+    length += chunk.length;
+  }
+  return await openWorkbook((await openIfZip(new Blob([bytes]), name)) ?? [], name);
+}
+
+const openCsv = (read: () => Chunks, name: string, delimiter: string): Promise<Table> =>
+  toTable(name, undefined, () => nameErrors(parseCsv(read(), delimiter), name));
+
+/** Says which file an error is about, since an import has several. */
+async function* nameErrors<Item>(source: AsyncIterable<Item>, name: string): AsyncIterable<Item> {
+  try {
+    yield* source;
+  } catch (cause) {
+    if (!(cause instanceof ExplainedError)) throw cause;
+    throw new ExplainedError(`${name}: ${cause.message}`, { cause });
+  }
+}
+
+async function sniffDelimiter(source: Chunks, name: string): Promise<string | undefined> {
+  const decoder = new TextDecoder();
+  let text = '';
+  for await (const chunk of nameErrors(toUtf8(source), name)) {
+    text += decoder.decode(chunk.subarray(0, maxBeginningBytes), { stream: true });
+    if (text.length >= maxBeginningBytes) break;
+  }
+  if (/^\s*<(?:\?xml|!doctype|html|[\w:-]+ xmlns)/i.test(text)) {
+    const kind = text.includes('cellValue') ? 'a SERFF template' : 'XML or a web page';
+    const remedy = 'import the CMS Public Use Files (PUFs) or a simple table instead';
+    throw new ExplainedError(`${name} is ${kind}, which Planbase does not read: ${remedy}.`);
+  }
+  return findDelimiter(text.trimStart());
 }
 
 /** Returns the sign that separates the most words in one of the first lines. Amounts have commas, too; a header has none. */
@@ -56,11 +138,6 @@ function findDelimiter(text: string): string | undefined {
     if (words > best.words) best = { delimiter, words };
   }
   return best.delimiter;
-}
-
-async function openWorkbook(file: NamedFile): Promise<readonly Table[]> {
-  const sheets = await readWorkbook(file);
-  return await Promise.all(sheets.map((sheet) => toTable(nameOf(file), sheet.name, () => [[...sheet.rows]])));
 }
 
 /** Makes a table of rows that can be read several times. */

@@ -1,7 +1,8 @@
 import { expect, test } from 'bun:test';
-import { strToU8, zipSync } from 'fflate';
+import { strToU8, unzipSync, zipSync } from 'fflate';
 import { ExplainedError } from '../../lib/explained-error.ts';
-import { type Cell, readWorkbook } from './workbook.ts';
+import type { Cell } from './row.ts';
+import { openTables } from './table.ts';
 
 const toFile = (content: BlobPart) => new File([content], 'plans.xlsx');
 
@@ -28,10 +29,12 @@ function pack({ sheets, settings = '', calculation = '', strings = '', formats =
     '[Content_Types].xml': `<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">
       ${part('workbook', 'sheet.main')}${part('sharedStrings', 'sharedStrings')}${part('styles', 'styles')}
       ${sheets.map((_, at) => part(`worksheets/s${at}`, 'worksheet')).join('')}</Types>`,
+    '_rels/.rels': `<Relationships>${relation('main', 'officeDocument', '/xl/workbook')}</Relationships>`,
     'xl/workbook.xml': `<workbook ${main} xmlns:r="${office}">${settings}<sheets>
       ${sheets.map(([attributes], at) => `<sheet name="S${at}" sheetId="${at + 1}" r:id="r${at}" ${attributes}/>`).join('')}
       </sheets>${calculation}</workbook>`,
     'xl/_rels/workbook.xml.rels': `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">
+      ${relation('strings', 'sharedStrings', 'sharedStrings')}${relation('styles', 'styles', '../xl/styles')}
       ${sheets.map((_, at) => relation(`r${at}`, 'worksheet', `worksheets/s${at}`)).join('')}</Relationships>`,
     'xl/sharedStrings.xml': `<sst ${main}>${strings}</sst>`,
     'xl/styles.xml': `<styleSheet ${main}><numFmts>
@@ -44,8 +47,10 @@ function pack({ sheets, settings = '', calculation = '', strings = '', formats =
 }
 
 async function readAll(parts: Parts): Promise<Record<string, (readonly Cell[])[]>> {
-  const sheets = await readWorkbook(toFile(pack(parts)));
-  return Object.fromEntries(sheets.map(({ name, rows }) => [name, [...rows]]));
+  const sheets: Record<string, (readonly Cell[])[]> = {};
+  for (const table of (await openTables(toFile(pack(parts)))) ?? [])
+    sheets[table.sheet ?? ''] = (await Array.fromAsync(table.batches())).flat();
+  return sheets;
 }
 
 const readSheet = async (content: string, parts: Omit<Parts, 'sheets'> = {}) =>
@@ -177,12 +182,73 @@ test('texts are as typed, in every form', async () => {
   ]);
 });
 
+test('reads prefixed XML without positions, and the formats that have only a number', async () => {
+  const content = '<x:row><x:c s="1"><x:v>0.25</x:v></x:c><x:c/><x:c s="2"><x:v>46053</x:v></x:c></x:row>';
+  const files = unzipSync(pack({ sheets: [['', content]] }));
+  files['xl/styles.xml'] = strToU8(`<styleSheet><cellStyleXfs><xf numFmtId="14"/></cellStyleXfs>
+    <cellXfs><xf numFmtId="0"/><xf numFmtId="9"/><xf numFmtId="14"/></cellXfs></styleSheet>`);
+  const [table] = (await openTables(toFile(zipSync(files)))) ?? [];
+  expect(table?.beginning).toEqual([[number('25%'), '', number('2026-01-31')]]);
+});
+
+test('all cells of an array formula without a result are faults', async () => {
+  const content = '<row><c><f t="array" ref="A1:B1">C1:D1</f><v>0</v></c><c><v>0</v></c></row>';
+  const calculation = '<calcPr fullCalcOnLoad="1"/>';
+  expect(await readSheet(content, { calculation })).toEqual([[fault('=C1:D1'), fault('=C1:D1')]]);
+});
+
+test('a long sheet comes in small batches, whatever a link covers', async () => {
+  const rows = '<row><c t="inlineStr"><is><t>é &amp; è</t></is></c></row>'.repeat(20_000);
+  const content = `<sheetData>${rows}</sheetData><hyperlinks><hyperlink ref="A1:XFD1048576"/></hyperlinks>`;
+  const [table] = (await openTables(toFile(pack({ sheets: [['', content]] })))) ?? [];
+  const batches = await Array.fromAsync(table?.batches() ?? []);
+  expect(Math.max(...batches.map(({ length }) => length))).toBeLessThan(2_000);
+  expect(batches.flat(2)).toEqual(Array(20_000).fill('é & è'));
+});
+
+test('a workbook may be in a zip archive', async () => {
+  const archive = new File([zipSync({ 'data/areas.xlsx': withCells(['A2']) })], 'areas.zip');
+  expect(await openTables(archive)).toMatchObject([
+    { file: 'areas.zip/data/areas.xlsx', sheet: 'S0', beginning: [[], [number('1')]] },
+  ]);
+});
+
+function withCells(references: readonly string[], after = ''): Uint8Array {
+  const rows = references.map((at) => `<row r="${at.replace(/\D+/, '')}"><c r="${at}"><v>1</v></c></row>`);
+  return pack({ sheets: [['', `<sheetData>${rows.join('')}</sheetData>${after}`]] });
+}
+
 test.each<[string, Uint8Array | string, string]>([
-  ['a text', 'a,b', 'save it as'],
-  ['another archive', zipSync({ 'META-INF/manifest.xml': strToU8('<a/>') }), 'save it as'],
-  ['half a workbook', pack({ sheets: [['', '']] }).slice(0, 900), 'save it as'],
+  ['a password', Buffer.from('\uCFD0\uE011EncryptedPackage', 'utf16le'), 'plans.xlsx has a password.'],
+  ['an old workbook', Uint8Array.fromHex('d0cf11e0a1b11ae1'), 'Excel 97-2003'],
+  [
+    'an OpenDocument file',
+    zipSync({ mimetype: strToU8('application/vnd.oasis.opendocument') }),
+    'save it as',
+  ],
+  ['broken XML', pack({ sheets: [['', '<sheetData><row>']] }), 'is damaged'],
+  ['rows out of order', withCells(['A2', 'A1']), 'out of order'],
+  [
+    'a missing text',
+    pack({ sheets: [['', '<row><c t="s"><v>7</v></c></row>']] }),
+    'a text in row 1 is missing',
+  ],
+  ['an endless text', pack({ sheets: [['', ' '.repeat(3_000_000)]] }), 'more than 1 MiB'],
+  ['endless nesting', pack({ sheets: [['', '<a>'.repeat(200)]] }), 'nested too deeply'],
+  [
+    'a value in the last column',
+    withCells(['XFD3']),
+    'plans.xlsx, sheet S0, has a value beyond column 2,000, in row 3',
+  ],
+  ['too many cells', withCells(['ZZ1000000']), '50 million cells'],
+  [
+    'a huge merged range',
+    withCells(['A1', 'ZZ10000'], '<mergeCell ref="A1:XFD10000"/>'),
+    '2 million merged cells',
+  ],
+  ['half a workbook', pack({ sheets: [['', '']] }).slice(0, 900), 'damaged or incomplete'],
 ])('says what to do with %s', async (_, bytes, remedy) => {
-  const error = await readWorkbook(toFile(bytes)).catch((thrown) => thrown);
+  const error = await openTables(toFile(bytes)).catch((thrown) => thrown);
   expect(error).toBeInstanceOf(ExplainedError);
   expect(error.message).toContain(remedy);
 });

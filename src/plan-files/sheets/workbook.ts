@@ -1,104 +1,152 @@
-import { type CellObject, type DenseWorkSheet, type Range, read, utils } from '@e965/xlsx';
+/**
+ * Streams the sheets of an xlsx file. A sheet lists its merged ranges after its cells, so it is surveyed once when the
+ * file is opened. That also finds damage and excess before any row is used.
+ */
 import { toReason } from '../../lib/error-reason.ts';
 import { ExplainedError } from '../../lib/explained-error.ts';
-import { type NamedFile, nameOf } from './decode.ts';
-import type { Cell } from './row.ts';
+import { type Cell, nameTable } from './row.ts';
+import { type Range, SheetParser, type StoredCell, toRange } from './sheet-parser.ts';
 import { showNumber } from './shown-number.ts';
-import { unpackXml } from './workbook-xml.ts';
-
-export type { Cell };
+import { readParts, type Workbook } from './workbook-parts.ts';
+import { isTrue, readXml, streamXml } from './xml.ts';
+import type { ZipEntry } from './zip.ts';
 
 export interface Sheet {
   readonly name: string;
-  /** From row 1 of the spreadsheet to the last one with a value. */
-  readonly rows: Iterable<readonly Cell[]>;
+  /** Yields the rows, from row 1 of the spreadsheet to the last one with a value. */
+  batches(): AsyncIterable<Cell[][]>;
 }
 
-interface Settings {
-  /** Whether days are counted from 1904. */
-  readonly date1904: boolean;
-  /** Whether formulas have results. Some programs write 0 for all, and leave it to Excel to calculate them. */
-  readonly isCalculated: boolean;
-}
+const maxColumns = 2_000;
+/** In all sheets, including the blank cells between those with values. */
+const maxCells = 50_000_000;
+/** In all sheets. A few bytes of XML can merge billions. */
+const maxMergedCells = 2_000_000;
 
-const remedy = 'Open it in Excel and save it as "Excel Workbook (.xlsx)".';
+export const saveAsXlsx = 'Open it in Excel and save it as "Excel Workbook (.xlsx)".';
 
 /**
- * Reads the visible sheets of a workbook.
+ * Opens the visible sheets of a workbook.
  *
- * @throws {ExplainedError} if it is no xlsx file
+ * @throws {ExplainedError} if it is no xlsx file, damaged, or too large
  */
-export async function readWorkbook(file: NamedFile): Promise<Sheet[]> {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  const name = nameOf(file);
+export async function readWorkbook(entries: readonly ZipEntry[], file: string): Promise<Sheet[]> {
   try {
-    return readSheets(unpackXml(bytes));
-  } catch (cause) {
-    if (new TextDecoder('utf-16le').decode(bytes).includes('EncryptedPackage'))
-      throw new ExplainedError(`${name} has a password. Open it in Excel, remove the password, and save it.`);
-    throw new ExplainedError(`${name} is no xlsx file, or damaged (${toReason(cause)}). ${remedy}`, {
-      cause,
-    });
-  }
-}
-
-function readSheets(bytes: Uint8Array): Sheet[] {
-  // Stubs are cells without a value: also formulas without a result.
-  const options = { dense: true, cellNF: true, cellText: false, cellHTML: false, sheetStubs: true } as const;
-  const { Sheets, SheetNames, Workbook } = read(bytes, options);
-  const { CalcPr } = Workbook as { CalcPr?: { fullCalcOnLoad?: string } };
-  const settings = {
-    date1904: Workbook?.WBProps?.date1904 ?? false,
-    isCalculated: !['1', 'true'].includes(CalcPr?.fullCalcOnLoad ?? ''),
-  };
-  return SheetNames.flatMap((name, index) => {
-    if (Workbook?.Sheets?.[index]?.Hidden) return [];
-    const sheet = Sheets[name] as DenseWorkSheet | undefined;
-    if (sheet === undefined) throw new Error(`the sheet "${name}" cannot be read`);
-    // A sheet that is a chart has no cells.
-    if (sheet['!data'] === undefined) return [];
-    return {
-      name,
-      get rows() {
-        return toRows(sheet, settings);
-      },
-    };
-  });
-}
-
-function* toRows(sheet: DenseWorkSheet, settings: Settings): Generator<Cell[]> {
-  const data = sheet['!data'];
-  const hasValue = (cell: CellObject | undefined) =>
-    cell !== undefined && (cell.t !== 'z' || isFormula(cell));
-  const widths = data.map((row) => row.findLastIndex(hasValue) + 1);
-  const height = widths.findLastIndex((width) => width > 0) + 1;
-  const width = widths.reduce((most, one) => Math.max(most, one), 0);
-  const merges = Map.groupBy<number, Range>(sheet['!merges'] ?? [], ({ s }) => s.r);
-  let open: Range[] = [];
-  for (let at = 0; at < height; at++) {
-    const cells = Array.from({ length: widths[at] ?? 0 }, (_, column) =>
-      toCell(data[at]?.[column], settings),
-    );
-    open = open.concat(merges.get(at) ?? []).filter(({ e }) => e.r >= at);
-    for (const { s, e } of open) {
-      const first = toCell(data[s.r]?.[s.c], settings);
-      // Whole rows may be merged.
-      const end = Math.min(e.c + 1, width);
-      while (first !== '' && cells.length < end) cells.push('');
-      cells.fill(first, s.c, end);
+    const workbook = await readParts(entries, file);
+    const used = { cells: 0, merged: 0 };
+    const sheets: Sheet[] = [];
+    for (const { name, entry } of workbook.sheets) {
+      const merges = await survey(workbook, entry, nameTable({ file, sheet: name }), used);
+      sheets.push({ name, batches: () => streamRows(workbook, entry, merges) });
     }
-    yield cells;
+    return sheets;
+  } catch (cause) {
+    if (cause instanceof ExplainedError) throw cause;
+    const problem = `${file} is not an xlsx file, or is damaged (${toReason(cause)}).`;
+    throw new ExplainedError(`${problem} ${saveAsXlsx}`, { cause });
   }
 }
 
-const isFormula = ({ f, F }: CellObject) => f !== undefined || F !== undefined;
+/**
+ * Checks a sheet against the limits. Returns its merged ranges by their first row, cut to the part with values.
+ *
+ * @param used what the sheets so far have; this one is added
+ */
+async function survey(
+  workbook: Workbook,
+  entry: ZipEntry,
+  table: string,
+  used: { cells: number; merged: number },
+): Promise<ReadonlyMap<number, readonly Range[]>> {
+  const refuse = (excess: string, remedy: string): never => {
+    throw new ExplainedError(`${table} ${excess}. ${remedy}`);
+  };
+  const addMerged = (cells: number) => {
+    used.merged += cells;
+    if (used.merged > maxMergedCells) refuse('exceeds the limit of 2 million merged cells', 'Unmerge them.');
+  };
+  const ranges: Range[] = [];
+  const addRange = (range: Range) => {
+    addMerged(2);
+    ranges.push(range);
+  };
+  let lastRow = 0;
+  let lastColumn = 0;
+  const addCell = (cell: StoredCell) => {
+    if (cell.column >= maxColumns)
+      refuse(
+        `has a value beyond column 2,000, in row ${cell.row + 1}`,
+        'Delete the columns that are not needed.',
+      );
+    if (cell.type === 's' && workbook.strings[Number(cell.value)] === undefined)
+      throw new Error(`a text in row ${cell.row + 1} is missing`);
+    lastRow = cell.row;
+    lastColumn = Math.max(lastColumn, cell.column);
+    // Only the first cell of an array formula shows that the others have no result either.
+    if (cell.range !== undefined && lacksResult(cell, workbook)) addRange(toRange(cell.range));
+  };
+  await readXml(entry.read(), new SheetParser(addCell, addRange));
+  used.cells += (lastRow + 1) * (lastColumn + 1);
+  if (used.cells > maxCells)
+    refuse(`ends in row ${lastRow + 1} and exceeds the limit of 50 million cells`, 'Save it as CSV.');
+  const merges: Range[] = [];
+  for (const { top, left, ...end } of ranges) {
+    const bottom = Math.min(end.bottom, lastRow);
+    const right = Math.min(end.right, lastColumn);
+    if (top > bottom || left > right) continue;
+    addMerged((bottom - top + 1) * (right - left + 1) - 2);
+    merges.push({ top, left, bottom, right });
+  }
+  return Map.groupBy(merges, ({ top }) => top);
+}
 
-function toCell(cell: CellObject | undefined, { date1904, isCalculated }: Settings): Cell {
-  if (cell === undefined) return '';
-  if (isFormula(cell) && (cell.t === 'z' || !isCalculated))
-    return { kind: 'fault', text: `=${cell.f ?? cell.F}` };
-  if (cell.t === 'e') return { kind: 'fault', text: utils.format_cell(cell) };
-  if (cell.t === 'b') return cell.v ? 'TRUE' : 'FALSE';
-  if (typeof cell.v !== 'number') return String(cell.v ?? '');
-  return showNumber(cell.v, String(cell.z ?? 'General'), date1904);
+async function* streamRows(
+  workbook: Workbook,
+  entry: ZipEntry,
+  merges: ReadonlyMap<number, readonly Range[]>,
+): AsyncGenerator<Cell[][], void, undefined> {
+  let rows: Cell[][] = [];
+  let row = 0;
+  let cells: Cell[] = [];
+  let open: { readonly range: Range; readonly cell: Cell }[] = [];
+  const pad = (length: number) => {
+    while (cells.length < length) cells.push('');
+  };
+  const endRow = () => {
+    for (const range of merges.get(row) ?? []) open.push({ range, cell: cells[range.left] ?? '' });
+    for (const { range, cell } of open) {
+      if (cell !== '') pad(range.right + 1);
+      cells.fill(cell, range.left, range.right + 1);
+    }
+    rows.push(cells);
+    cells = [];
+    row++;
+    open = open.filter(({ range }) => range.bottom >= row);
+  };
+  const parser = new SheetParser((stored) => {
+    while (row < stored.row) endRow();
+    pad(stored.column);
+    cells.push(toCell(stored, workbook));
+  });
+  for await (const _ of streamXml(entry.read(), parser)) {
+    yield rows;
+    rows = [];
+  }
+  if (cells.length > 0) endRow();
+  yield rows;
+}
+
+/** Only a formula that returns a text can have an empty result. */
+const lacksResult = ({ formula, value, type }: StoredCell, { isCalculated }: Workbook): boolean =>
+  formula !== undefined && (!isCalculated || value === undefined || (value === '' && type !== 'str'));
+
+function toCell(cell: StoredCell, workbook: Workbook): Cell {
+  const { type, value = '' } = cell;
+  if (lacksResult(cell, workbook)) return { kind: 'fault', text: `=${cell.formula}` };
+  if (type === 's') return workbook.strings[Number(value)] ?? '';
+  if (type === 'str' || type === 'inlineStr' || type === 'd') return value;
+  if (type === 'b') return isTrue(value) ? 'TRUE' : 'FALSE';
+  const number = Number(value);
+  if (type !== 'n' || value.trim() === '' || !Number.isFinite(number)) return { kind: 'fault', text: value };
+  return showNumber(number, workbook.formats[cell.style] ?? 'General', workbook.date1904);
 }

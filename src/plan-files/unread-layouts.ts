@@ -1,0 +1,36 @@
+/** Layouts that people have and Planbase does not read. Naming one helps more than advice on each of its columns. */
+import { squash } from './sheets/header.ts';
+import { textOf } from './sheets/row.ts';
+import type { Table } from './sheets/table.ts';
+import { readHeader } from './table/columns.ts';
+
+const services = [
+  /primary care|pcp/i,
+  /special(?:ist|ty)/i,
+  /emergency/i,
+  /urgent care/i,
+  /generic/i,
+  /inpatient/i,
+];
+
+function hasServiceColumns(texts: readonly string[]): boolean {
+  const names = texts.filter((text) => !/^attribute /i.test(text));
+  const positions = services.map((service) => names.findIndex((name) => service.test(name)));
+  return new Set(positions.filter((at) => at >= 0)).size >= 3;
+}
+
+const isSerff = (text: string): boolean =>
+  /^\d{4} [\w &]+ Template v\d/.test(text) || squash(text) === 'hiosplanidstandardcomponentvariant';
+
+/** Completes "plans.csv …" with what the table is and what to use instead; undefined if it is none of these layouts. */
+export function explainUnreadLayout(table: Table): string | undefined {
+  const rows = table.beginning.map((cells) => cells.map(textOf));
+  const texts = rows.flat();
+  if (texts.some(isSerff))
+    return 'is a SERFF template, which Planbase does not read: import the CMS Public Use Files (PUFs) or a simple table instead.';
+  if (texts.some((text) => squash(text) === 'premiumadultindividualage21'))
+    return 'is a landscape file without FIPS county codes, which Planbase does not read: import the CMS Public Use Files (PUFs) instead.';
+  if (rows.some(hasServiceColumns) && !readHeader(table)?.names.includes('benefit'))
+    return 'has one column for each service, which Planbase does not read: use a simple table, with one row for each service of a plan.';
+  return undefined;
+}
