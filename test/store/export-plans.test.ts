@@ -1,24 +1,24 @@
-import { expect, test } from 'bun:test';
-import type { Principal } from '../../auth/principal.ts';
-import { Failure } from '../../lib/failure.ts';
-import { SharedLimit } from '../../limits/shared-limit.ts';
-import { Names } from '../../names.ts';
-import type { Context } from '../context.ts';
-import { exportPlans } from './export-plans.ts';
+import { beforeEach, expect, test } from 'bun:test';
+import type { Principal } from '../../src/auth/principal.ts';
+import type { Context } from '../../src/handlers/context.ts';
+import { exportPlans } from '../../src/handlers/operations/export-plans.ts';
+import { SharedLimit } from '../../src/limits/shared-limit.ts';
+import { startRedis } from '../support/redis.ts';
+import { until } from '../support/until.ts';
+import { startStore } from './own-store.ts';
 
-const plans = ['{"a":1}', '{"b":2}', '{"c":"}\\n"}', '{"d":4}', '{"e":5}'];
+const { store, create } = await startStore();
 
-/** A store with these plans, of which a page has two. Their revisions are 1, 2, and so on. */
-const redis = {
-  status: 'ready',
-  hget: async () => String(plans.length),
-  async fcall(_name: string, _keys: number, _key: string, _org: string, _all: string, after: string) {
-    const from = Number(after);
-    return plans.slice(from, from + 2).flatMap((plan, index) => [String(from + index + 1), plan]);
-  },
-};
+/** Three pages of 200 plans at most. A text in each looks like the end of a line. */
+const plans = Array.from({ length: 401 }, (_, number) => JSON.stringify({ number, text: '}\n' }));
+let revisions: string[] = [];
+beforeEach(async () => {
+  revisions = [];
+  for (const [number, body] of plans.entries()) revisions.push(await create(`p${number}`, { body }));
+});
+
 const context = {
-  store: { redis, names: new Names() },
+  store,
   hasOrgs: false,
   limits: { exports: new SharedLimit({ maxPerCaller: 1, maxTotal: 1 }) },
   commitDeadlineMs: 10_000,
@@ -62,31 +62,42 @@ test('with marks, only the last line of a complete export says so', async () => 
 test('each line has the revision of its plan on request', async () => {
   const lines = (await readPieces({ hasRevisions: true })).join('').trimEnd().split('\n');
   expect(lines.map((line) => JSON.parse(line))).toEqual(
-    plans.map((plan, index) => ({ revision: index + 1, plan: JSON.parse(plan) })),
+    plans.map((plan, index) => ({ revision: Number(revisions[index]), plan: JSON.parse(plan) })),
   );
 });
 
-const fcall = () => Promise.reject(new Failure('unavailable', 'No answer.'));
-const unreachable = { store: { ...context.store, redis: { ...redis, fcall } }, commitDeadlineMs: 0 };
+/** Starts an export from a Redis that ends before the first page. */
+async function startAndLoseRedis(query: Parameters<typeof start>[0]) {
+  const redis = await startRedis();
+  const body = await start(query, { store: redis.store, commitDeadlineMs: 0 });
+  await redis.stop();
+  return Array.fromAsync(body, decode);
+}
+
+const unavailable = expect.objectContaining({ status: 503 });
 
 test('an export without marks fails if Redis is unreachable', async () => {
-  await expect(readPieces({}, unreachable)).rejects.toThrow();
+  await expect(startAndLoseRedis({})).rejects.toMatchObject({ code: 'unavailable' });
   expect(context.limits.exports.total).toBe(0);
 });
 
-test.each([
-  ['Redis is unreachable', unreachable],
-  ['the server shuts down', { closing: AbortSignal.abort() }],
-])('an export with marks says where to continue if %s', async (_, more) => {
-  const marks = (await readPieces({ hasMarks: true }, more)).map((piece) => JSON.parse(piece));
-  expect(marks).toEqual([{ token: '5.0', problem: expect.objectContaining({ status: 503 }) }]);
+test('an export with marks says where to continue if Redis is unreachable', async () => {
+  const pieces = await startAndLoseRedis({ hasMarks: true });
+  expect(pieces.map((piece) => JSON.parse(piece))).toEqual([{ token: '0.0', problem: unavailable }]);
+});
+
+test('an export with marks says where to continue if the server shuts down', async () => {
+  const pieces = await readPieces({ hasMarks: true }, { closing: AbortSignal.abort() });
+  const token = `${revisions.at(-1)}.0`;
+  expect(pieces.map((piece) => JSON.parse(piece))).toEqual([{ token, problem: unavailable }]);
 });
 
 test('an export gives up its slot if its client cancels it, or reads nothing', async () => {
   await (await start({})).cancel();
   const reader = (await start({ hasMarks: true }, { streamIdleMs: 1 })).getReader();
   await reader.read();
-  while (context.limits.exports.total > 0) await Bun.sleep(1);
+  await until('the slot is free', 20_000, async () => context.limits.exports.total === 0);
   const mark = JSON.parse(decode((await reader.read()).value));
-  expect(mark).toMatchObject({ token: '5.2', problem: { type: 'urn:planbase:problem:stalled' } });
+  const token = `${revisions.at(-1)}.${revisions[199]}`;
+  expect(mark).toMatchObject({ token, problem: { type: 'urn:planbase:problem:stalled' } });
 });
