@@ -85,7 +85,7 @@ test('reports the result of each item of a bulk', async () => {
   ] as Results);
   expect(results[1]).toEqual({ result: 'conflict', version: 20 });
   const [, , , , text, strict, blocked] = results;
-  expect(text?.result === 'rejected' && text.reason).toStartWith('mapper_parsing_exception');
+  expect(text?.result === 'rejected' && text.reason).toMatch(/^(mapper|document)_parsing_exception/);
   expect(strict?.result === 'rejected' && strict.reason).toStartWith('strict_dynamic_mapping_exception');
   const error = blocked?.result === 'unfinished' ? blocked.error : undefined;
   expect(error).toBeInstanceOf(BulkUnfinishedError);

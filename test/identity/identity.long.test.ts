@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'bun:test';
 import { Names } from '../../src/names.ts';
 import { runCommand } from '../support/command.ts';
-import { send } from '../support/indices.ts';
+import { deleteIndices, send } from '../support/indices.ts';
 import { newPlan, startPlanbase, waitMs } from '../support/own-planbase.ts';
 import { admin } from '../support/pipeline.ts';
 import { call, until } from '../support/planbase.ts';
@@ -13,7 +13,7 @@ const other = await startRedis();
 /** The prefix of the first installation is also a prefix of these names. */
 const second = new Names(`${planbase.names.scope}-plans`);
 // The last hook, because a running consumer would create the indices again.
-afterAll(() => send('DELETE', `/${second.scope}-*?expand_wildcards=all`));
+afterAll(() => deleteIndices(`${second.scope}-*`));
 const { names } = planbase;
 const roles: readonly Role[] = ['api', 'relay', 'search-consumer', 'history-consumer'];
 

@@ -91,7 +91,9 @@ test('a rejected plan becomes a dead letter and blocks no others of its message'
   expect(letter).toMatchObject({ objectId: bad.objectId, queue: 'search', state: 'kept', attempts: 4 });
   // All delays are between the first and the last attempt.
   expect(Date.parse(letter?.lastAt ?? '') - Date.parse(letter?.firstAt ?? '')).toBeGreaterThanOrEqual(600);
-  expect(letter?.reason).toStartWith('mapper_parsing_exception: failed to parse field [creationDate]');
+  expect(letter?.reason).toMatch(
+    /^(mapper|document)_parsing_exception: .*failed to parse field \[creationDate\]/,
+  );
   const path = `/v1/plans/${bad.objectId}`;
   expect((await request('DELETE', path, undefined, { 'if-match': '*' })).status).toBe(204);
   expect((await request('DELETE', `/v1/dead-letters/${letter?.deadLetterId}`)).status).toBe(204);

@@ -7,13 +7,13 @@ import { Names } from '../../src/names.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { runCommand } from '../support/command.ts';
 import { expectHistory } from '../support/history.ts';
+import { deleteIndices } from '../support/indices.ts';
 import type { Entry } from '../support/journal.ts';
 import { keepWriting, newPlan, startPlanbase, waitMs, writePoison } from '../support/own-planbase.ts';
 import { untilAtRest } from '../support/pipeline.ts';
 import { call, elasticsearch, until } from '../support/planbase.ts';
 import type { Plan } from '../support/plans.ts';
 import type { OwnRole } from '../support/role.ts';
-import { pendingRevisions } from '../support/store.ts';
 import { manage } from '../support/vhost.ts';
 
 // Most changes leave the stream during the tests.
@@ -34,8 +34,7 @@ async function succeed(...args: readonly string[]): Promise<readonly string[]> {
   return lines;
 }
 
-const dropIndices = ({ plans, history }: Names) =>
-  fetch(`${elasticsearch}/${plans}-*,${history}*?expand_wildcards=all`, { method: 'DELETE' });
+const dropIndices = ({ plans, history }: Names) => deleteIndices(`${plans}-*`, `${history}*`);
 
 /** Checks the text and the entity tag of each plan. */
 async function expectPlans(journal: readonly Entry[], { url: base }: OwnRole): Promise<void> {
@@ -82,9 +81,8 @@ test('after the loss of all engines, a backup made during writes brings everythi
     newer = await readHead();
     return newer > head;
   });
-  const oldestPending = async () =>
-    Number((await pendingRevisions(redis.store))[0] ?? Number.POSITIVE_INFINITY);
-  await until('the history has them', waitMs, async () => (await oldestPending()) > newer);
+  // A backup takes from the history only what the stream no longer has.
+  await until('they have left the stream', waitMs, async () => (await readOldest()) > newer);
   await succeed('backup', folder);
   const written = await writing.stop();
   expect((await readdir(folder)).filter((name) => name.startsWith('history-')).length).toBe(2);

@@ -134,8 +134,8 @@ test('an interrupted restore can only be continued, and blocks the store', async
 test('a plan is in the backup although its change in the stream is damaged', async () => {
   const plan = planNumber('1');
   const revision = await create(plan.objectId, text(plan));
-  await store.redis.xdel(store.names.changes, `${revision}-0`);
-  await store.redis.call('XSETID', store.names.changes, '0-1');
+  // Only a new stream accepts the id of its one entry again.
+  await store.redis.del(store.names.changes);
   await store.redis.xadd(store.names.changes, `${revision}-0`, 'bytes', '9', 'change', '{');
   const next = planNumber('2');
   await create(next.objectId, text(next));

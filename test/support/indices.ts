@@ -12,6 +12,14 @@ export async function send(method: string, path: string, body?: unknown): Promis
   return response.json();
 }
 
+/** Deletes the indices that match these patterns, by name: Elasticsearch 8 and later refuse to delete by wildcard. */
+export async function deleteIndices(...patterns: readonly string[]): Promise<void> {
+  const found = await send('GET', `/_resolve/index/${patterns.join()}?expand_wildcards=all`);
+  // By the documentation of Elasticsearch's resolve index API.
+  const names = (found as { indices: { name: string }[] }).indices.map(({ name }) => name);
+  if (names.length > 0) await send('DELETE', `/${names.join()}?ignore_unavailable=true`);
+}
+
 /** Reads what is needed to create an index that is searched like this one. */
 export async function readDefinition(index: string) {
   // By the documentation of Elasticsearch's get index API.

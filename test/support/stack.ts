@@ -1,4 +1,5 @@
 import { Names } from '../../src/names.ts';
+import { deleteIndices } from './indices.ts';
 import { elasticsearch, readDocuments } from './planbase.ts';
 import { freePort, type OwnRedis, runRedis } from './redis.ts';
 import { launchRole, type OwnRole, type Role, startRole } from './role.ts';
@@ -57,9 +58,7 @@ export async function openStack(env: Readonly<Record<string, string>> = {}, fold
     async stop() {
       for (const own of started) own.signal('SIGCONT');
       await Promise.all(started.map((own) => own.stop()));
-      await fetch(`${elasticsearch}/${names.plans}-*,${names.history}*?expand_wildcards=all`, {
-        method: 'DELETE',
-      });
+      await deleteIndices(`${names.plans}-*`, `${names.history}*`);
       await fetch(`${elasticsearch}/_index_template/${names.scope}`, { method: 'DELETE' });
       await vhost.remove();
       await redis.stop();
