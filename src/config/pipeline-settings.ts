@@ -115,6 +115,12 @@ export const indexSettings = {
     1_000,
     'interval between refreshes of the index by one lane of a consumer: less often during a backlog, more often if there is little to do',
   ),
+  idleRefreshMs: setting(
+    'IDLE_REFRESH_MS',
+    integer(0, 5_000),
+    0,
+    'how long search consumers may collect changes while nobody searches through the API. It saves CPU, but whoever queries Elasticsearch directly, as Kibana does, sees writes that much later',
+  ),
   indexShards: setting(
     'INDEX_SHARDS',
     integer(1, 1_024),

@@ -58,8 +58,10 @@ export interface BatchLoopDeps extends WriteDeps {
   readonly batchLingerMs: number;
   /** Time between two refreshes: at most, without a backlog; at least, with one. */
   readonly refreshMs: number;
-  /** Tells when somebody looks at the index; undefined if that does not matter. */
-  readonly looks?: Looks;
+  /** Time between two refreshes while nobody looks at the index. */
+  readonly idleRefreshMs: number;
+  /** Tells when somebody looks; undefined if that does not matter. */
+  readonly looks?: Looks | undefined;
 }
 
 /** The loop of one lane. */
@@ -98,8 +100,8 @@ export class BatchLoop {
     this.#signal = signal;
     const bytes = lane === 'bulk' ? Math.min(batchBytes, maxBulkLaneBytes) : batchBytes;
     this.#budget = new BatchBudget({ plans: batchPlans, bytes });
-    const { looks } = deps;
-    this.#schedule = new RefreshSchedule(deps.refreshMs, () => looks?.isSeen ?? true);
+    const { looks, idleRefreshMs } = deps;
+    this.#schedule = new RefreshSchedule(deps.refreshMs, () => (looks?.isSeen === false ? idleRefreshMs : 0));
     looks?.onLook(() => this.#buffer.wake(), signal);
     signal.addEventListener('abort', () => this.#buffer.wake(), { once: true });
   }

@@ -14,13 +14,13 @@ test('refreshes more often than its interval if that is cheap, and less often du
   expect(dueMs()).toEqual([6_000, 35_000]);
 });
 
-test('refreshes seldom while nobody looks, except during a backlog', () => {
-  let isSeen = false;
-  const schedule = new RefreshSchedule(1_000, () => isSeen);
+test('a longer wait delays neither a lone write nor a backlog', () => {
+  let minWaitMs = 5_000;
+  const schedule = new RefreshSchedule(1_000, () => minWaitMs);
   expect(schedule.dueMs()).toBeLessThan(0);
   schedule.begin(5_000);
   schedule.end(5_040);
   expect([schedule.dueMs(), schedule.dueMs(true)]).toEqual([10_000, 6_000]);
-  isSeen = true;
+  minWaitMs = 0;
   expect(schedule.dueMs()).toBe(5_200);
 });

@@ -2,24 +2,21 @@
 const maxShare = 0.2;
 const maxBacklogShare = 0.1;
 const maxBacklogMs = 30_000;
-/** How many times as long a refresh waits while nobody looks; less than the time after which a plan is overdue. */
-const unseenIntervals = 5;
-const maxUnseenMs = 5_000;
 
 /** Decides when a lane refreshes the index, unless a client waits. Times are those of `performance.now()`. */
 export class RefreshSchedule {
   readonly #intervalMs: number;
-  readonly #isSeen: () => boolean;
+  readonly #minWaitMs: () => number;
   #startedMs = Number.NEGATIVE_INFINITY;
   #tookMs = 0;
 
   /**
    * @param intervalMs time between two refreshes: at most, without a backlog; at least, with one
-   * @param isSeen returns whether somebody may look at the index
+   * @param minWaitMs returns how long the next refresh waits at least, without a backlog
    */
-  constructor(intervalMs: number, isSeen = () => true) {
+  constructor(intervalMs: number, minWaitMs = () => 0) {
     this.#intervalMs = intervalMs;
-    this.#isSeen = isSeen;
+    this.#minWaitMs = minWaitMs;
   }
 
   /**
@@ -28,11 +25,10 @@ export class RefreshSchedule {
    * @param hasBacklog whether there are always changes to be written
    */
   dueMs(hasBacklog = false): number {
-    if (!hasBacklog && !this.#isSeen()) {
-      const unseenMs = Math.min(unseenIntervals * this.#intervalMs, maxUnseenMs);
-      return this.#startedMs + Math.max(unseenMs, this.#intervalMs);
+    if (!hasBacklog) {
+      const waitMs = Math.min(this.#tookMs / maxShare, this.#intervalMs);
+      return this.#startedMs + Math.max(waitMs, this.#minWaitMs());
     }
-    if (!hasBacklog) return this.#startedMs + Math.min(this.#tookMs / maxShare, this.#intervalMs);
     // Each refresh makes small segments, which Elasticsearch has to merge.
     return (
       this.#startedMs + Math.max(Math.min(this.#tookMs / maxBacklogShare, maxBacklogMs), this.#intervalMs)

@@ -28,7 +28,7 @@ function searchConsumer(deps: ConsumerDeps, searching: SearchMeter): Consumer {
   const shared = { ...deps, searching, claims, mappings: new Mappings(deps.search) };
   const name = `search-consumer-${crypto.randomUUID()}`;
   const versionGate = new WorkGate();
-  const looks = new Looks(deps.store, openBlocking(deps, deps.logger));
+  const looks = deps.idleRefreshMs > 0 ? new Looks(deps.store, openBlocking(deps, deps.logger)) : undefined;
   return {
     ready: () => versionGate.isOpen,
     prepare: () => reconcileIndices(deps),

@@ -1,9 +1,10 @@
 import type { Blocking, Store } from '../connection.ts';
 
 /*
- * Nobody needs an index that is up to date while nobody reads it. So search consumers collect changes for some seconds,
- * until an API process tells them that a client looks at the index or its progress. Nothing stores these notices: if one
- * gets lost, the next one replaces it, and without any, changes become searchable after some seconds.
+ * Where only the API reads the index, it need not be up to date between searches. So with `IDLE_REFRESH_MS`, search
+ * consumers collect changes for that long, until an API process tells them that a client looks at the index or its
+ * progress. API processes always send these notices, so that they need not know the consumers' setting. Nothing stores
+ * them: if one gets lost, the next one replaces it, and without any, changes become searchable after that time.
  */
 
 /** Interval of notices while clients look. */
