@@ -38,7 +38,13 @@ test('a command uses the running instance, unless the environment names other en
   expect(chooseAddresses(open('dev'), environment, running)).toMatchObject(environment);
 });
 
-test('the test instance never uses external services', () => {
+test('the test instance uses an Elasticsearch that is named for tests', () => {
+  const url = 'http://127.0.0.1:9201';
+  const endpoints = toEndpoints(open('test'), { ...environment, PLANBASE_TEST_ELASTICSEARCH: url });
+  expect([endpoints.elasticsearchUrls, [...endpoints.external]]).toEqual([[url], ['elasticsearch']]);
+});
+
+test('the test instance uses no other external services', () => {
   const endpoints = toEndpoints(open('test'), environment);
   expect(endpoints.redisUrl).toBe('redis://127.0.0.1:17582');
   expect(endpoints.elasticsearchUrls[2]).toBe('http://127.0.0.1:17592');

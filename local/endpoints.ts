@@ -31,10 +31,16 @@ export const variables: Readonly<Record<Service, string>> = {
   issuer: 'AUTH_ISSUER',
 };
 
+/** `./dev test --elasticsearch` sets this to the only external service that the test instance may use. */
+export const testElasticsearchVariable = 'PLANBASE_TEST_ELASTICSEARCH';
+
 /** Returns the addresses of external services from the environment, and of all others on the instance's ports. */
 export function toEndpoints(instance: Instance, env: Environment): Endpoints {
-  // Tests stop, kill and wipe engines, so they must never use external ones.
-  const given = instance.name === 'test' ? {} : withoutOwnAddresses(instance, env);
+  // Tests stop, kill and wipe engines, so they must never use those that the usual variables name.
+  const given: Environment =
+    instance.name === 'test'
+      ? { ELASTICSEARCH_URLS: env[testElasticsearchVariable] }
+      : withoutOwnAddresses(instance, env);
   const { ports } = instance;
   const local = (port: number) => `127.0.0.1:${port}`;
   const rabbitmqUser = () => `planbase:${rabbitmqPassword(instance)}`;

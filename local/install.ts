@@ -9,6 +9,7 @@ import {
   makeElasticsearchHome,
 } from './engines/elasticsearch-home.ts';
 import { findJava } from './engines/java.ts';
+import { rabbitmqScript } from './engines/rabbitmq.ts';
 import type { Instance } from './instance.ts';
 import { withLock } from './lock.ts';
 import { type Print, timed } from './print.ts';
@@ -26,7 +27,7 @@ const requirements: readonly Requirement[] = [
   {
     service: 'rabbitmq',
     package: 'rabbitmq-server',
-    isInstalled: () => existsSync('/usr/lib/rabbitmq/bin/rabbitmq-server') && Bun.which('epmd') !== null,
+    isInstalled: () => existsSync(rabbitmqScript('rabbitmq-server')) && Bun.which('epmd') !== null,
   },
   {
     service: 'elasticsearch',

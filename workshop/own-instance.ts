@@ -1,16 +1,23 @@
 import type { Control } from '../local/control.ts';
+import { testElasticsearchVariable } from '../local/endpoints.ts';
 import { InstanceInUseError, type StartOptions, startInstance } from '../local/start.ts';
 import { stopInstance } from '../local/stop.ts';
+import { withEmptyElasticsearch } from './external-elasticsearch.ts';
 import { keepLogs } from './reports.ts';
+
+type Options = Omit<StartOptions, 'purge' | 'engines'>;
+type Work = (control: Control) => Promise<boolean>;
 
 /**
  * Runs `work` on an instance that is started for it without data, and removed afterwards. Keeps its logs if `work` fails
  * or resolves with true.
  */
-export async function withOwnInstance(
-  options: Omit<StartOptions, 'purge' | 'engines'>,
-  work: (control: Control) => Promise<boolean>,
-): Promise<void> {
+export function withOwnInstance(options: Options, work: Work): Promise<void> {
+  const url = options.env[testElasticsearchVariable];
+  return url ? withEmptyElasticsearch(url, () => runOnInstance(options, work)) : runOnInstance(options, work);
+}
+
+async function runOnInstance(options: Options, work: Work): Promise<void> {
   const { instance, print } = options;
   let isOwn = true;
   let isOfInterest = true;

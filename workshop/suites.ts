@@ -31,13 +31,15 @@ export interface Suite {
   readonly long?: boolean;
   /** Of the suites with a turn, a run with `--all` takes those whose turn it is by its seed; `--everything` takes all. */
   readonly turn?: 0 | 1 | 2 | 3;
+  /** Whether `--newer-engines` repeats it on each set of those. */
+  readonly isRepeated?: boolean;
   /** Further programs that it needs. A missing one is installed from the Debian package with its name. */
   readonly programs?: readonly string[];
   /** Further tools that are not npm packages; installed before it runs, outside of its budget. */
   readonly tools?: readonly Tool[];
 }
 
-type More = Partial<Pick<Suite, 'lane' | 'long' | 'turn' | 'programs' | 'tools'>>;
+type More = Partial<Pick<Suite, 'lane' | 'long' | 'turn' | 'isRepeated' | 'programs' | 'tools'>>;
 
 const command = (name: string, budgetS: number, words: readonly string[], more: More = {}): Suite => {
   return { name, runs: { command: words }, budgetS, needsEngines: false, lane: 'background', ...more };
@@ -62,16 +64,16 @@ export const suites: readonly Suite[] = [
   tests('unit', 120, ['src', 'generator', 'local', 'cli', 'workshop', 'load'], { tools: [jsonSchemaSuite] }),
   tests('model', 240, ['model'], { long: true }),
   // It starts its own Redis, which is installed with the other engines.
-  onEngines('store', 60, { lane: 'background' }),
+  onEngines('store', 60, { lane: 'background', isRepeated: true }),
   // It needs an index without other plans.
-  onEngines('main-job', 20),
+  onEngines('main-job', 20, { isRepeated: true }),
   onEngines('engine-faults', 240, { long: true }),
   onEngines('search', 60, { lane: 'stacks' }),
   onEngines('crash-points', 400, { lane: 'stacks', long: true }),
   onEngines('self-repair', 60, { lane: 'stacks' }),
   onEngines('rebuild', 60, { lane: 'stacks' }),
   onEngines('audit', 60, { lane: 'instance' }),
-  onEngines('messages', 60, { lane: 'instance' }),
+  onEngines('messages', 60, { lane: 'instance', isRepeated: true }),
   onEngines('identity', 120, { lane: 'stacks' }),
   onEngines('operations', 120, { lane: 'stacks', long: true }),
   onEngines('durability', 90, { lane: 'instance' }),

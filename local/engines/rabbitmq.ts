@@ -4,13 +4,21 @@ import { answersOk, type Part } from '../part.ts';
 import { rabbitmqPassword } from '../secrets.ts';
 import { asEngineUser, makeEngineFolder, writeEngineFile } from './user.ts';
 
+/** `./dev test --engines` sets this to the folder with the scripts of another RabbitMQ than Debian's. */
+export const rabbitmqFolderVariable = 'PLANBASE_RABBITMQ_FOLDER';
+
+/** Returns the path of a script. Avoids the wrappers in /usr/sbin, which change the user and drop the environment. */
+export function rabbitmqScript(name: 'rabbitmq-server' | 'rabbitmqctl'): string {
+  return join(process.env[rabbitmqFolderVariable] || '/usr/lib/rabbitmq/bin', name);
+}
+
 /**
  * Starts the port mapper (epmd) in the node's session, so that both end together; Erlang would start it in a separate
- * session. `$0` is its port. Avoids the wrapper in /usr/sbin, which changes the user and drops the environment.
+ * session. `$0` is its port, and `$1` the script of the node.
  */
 const start = `epmd -address 127.0.0.1 -port "$0" &
 until epmd -port "$0" -names >/dev/null 2>&1; do sleep 0.05; done
-exec /usr/lib/rabbitmq/bin/rabbitmq-server`;
+exec "$1"`;
 
 export function rabbitmqParts(instance: Instance): Part[] {
   const { ports } = instance;
@@ -22,7 +30,7 @@ export function rabbitmqParts(instance: Instance): Part[] {
     name: 'rabbitmq',
     kind: 'engine',
     ports: ['rabbitmq', 'rabbitmqManagement', 'rabbitmqMetrics', 'erlangDistribution', 'epmd'],
-    command: asEngineUser(['sh', '-c', start, String(ports.epmd)]),
+    command: asEngineUser(['sh', '-c', start, String(ports.epmd), rabbitmqScript('rabbitmq-server')]),
     env: {
       ...rabbitmqVariables(instance),
       HOME: folder,

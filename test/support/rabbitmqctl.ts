@@ -1,11 +1,12 @@
 import { join } from 'node:path';
+import { rabbitmqScript } from '../../local/engines/rabbitmq.ts';
 import { asEngineUser } from '../../local/engines/user.ts';
 import { instance } from './planbase.ts';
 
 /** Runs a command of rabbitmqctl that the management API does not have. Throws if it fails. */
 export async function rabbitmqctl(...args: string[]): Promise<void> {
   const node = `planbase-${instance.name}@localhost`;
-  const child = Bun.spawn(asEngineUser(['/usr/lib/rabbitmq/bin/rabbitmqctl', '-n', node, ...args]), {
+  const child = Bun.spawn(asEngineUser([rabbitmqScript('rabbitmqctl'), '-n', node, ...args]), {
     env: {
       PATH: process.env['PATH'] ?? '',
       LANG: 'C.UTF-8',

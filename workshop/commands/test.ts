@@ -1,11 +1,15 @@
 import { CliError } from '../../local/cli-error.ts';
+import { testElasticsearchVariable } from '../../local/endpoints.ts';
 import { nodeCountVariable, openInstance } from '../../local/instance.ts';
 import { onInterrupt } from '../../local/interrupt.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { type Chosen, chooseSuites, hasLong } from '../suites/choose.ts';
-import { runLanes, skipped } from '../suites/run-lanes.ts';
+import { runLanes, runOnEngines, skipped } from '../suites/run-lanes.ts';
 import { summarise } from '../suites/summary.ts';
 import { suites } from '../suites.ts';
+import { type EngineSet, engineSets } from '../tools/newer-engines.ts';
+
+const repeatedNames = suites.filter(({ isRepeated }) => isRepeated).map(({ name }) => name);
 
 export const test = defineCommand(
   'test',
@@ -29,6 +33,14 @@ export const test = defineCommand(
       seed: { value: 'N', text: 'Choose the same cases as the run that printed this seed.' },
       minutes: { value: 'N', text: 'Start no long tests after this time. They count as skipped.' },
       name: { value: 'TEXT', text: 'Only run tests whose names contain this text.' },
+      engines: {
+        value: 'SET',
+        text: `Run on ${engineSets.join(' or ')}, each with RabbitMQ 4.2, from conda-forge. Needs micromamba.`,
+      },
+      'newer-engines': {
+        text: `Then repeat the chosen tests of ${repeatedNames.join(', ')} on each such set.`,
+      },
+      elasticsearch: { value: 'URL', text: 'Use this Elasticsearch, which must have no indices.' },
     },
     exitCodes: '1 if anything failed.',
     examples: [
@@ -36,38 +48,61 @@ export const test = defineCommand(
       'test --all',
       'test --everything',
       'test contract unit',
+      'test --engines valkey-9 store',
       "test test/api/writes.test.ts --name 'a plan'",
     ],
   },
-  async ({ values: { all, everything, seed, minutes, name }, operands, env }) => {
+  async ({ values, operands, env }) => {
+    const { all, everything, seed, minutes, name, elasticsearch } = values;
+    const engines = values.engines === undefined ? undefined : toEngineSet(values.engines);
     const startByMs = minutes === undefined ? Number.POSITIVE_INFINITY : toMs(minutes);
     const chosen = chooseSuites(operands, all || everything, openInstance('test', env).root);
     const signal = onInterrupt();
     const caseSeed = seed === undefined ? String(Math.floor(Math.random() * 1e9)) : toSeed(seed);
-    const caseVariables = {
+    const variables = {
       PLANBASE_TEST_SEED: caseSeed,
       ...(everything && { PLANBASE_TEST_EVERYTHING: '1' }),
+      ...(elasticsearch !== undefined && { [testElasticsearchVariable]: toUrl(elasticsearch) }),
     };
     if (chosen.some(hasLong)) console.log(`Seed of the long tests: ${caseSeed}`);
     const extra = chosen.filter(({ isExtra }) => isExtra);
     const isDue = ({ suite: { turn } }: Chosen) =>
       everything || turn === undefined || turn === Number(caseSeed) % 4;
-    const run = (some: readonly Chosen[], startMs?: number) => {
+    const run = (some: readonly Chosen[], set: EngineSet | undefined, startMs?: number) => {
       const nodes = some.some(hasLong) ? {} : { [nodeCountVariable]: '1' };
-      const testEnv = { ...env, ...caseVariables, ...nodes };
+      const testEnv = { ...env, ...variables, ...nodes };
       const instance = openInstance('test', testEnv);
-      return runLanes(some, { instance, env: testEnv, signal, name, startByMs: startMs });
+      const testRun = { instance, env: testEnv, signal, name, startByMs: startMs };
+      return set === undefined ? runLanes(some, testRun) : runOnEngines(set, some, testRun);
     };
+    const usual = chosen.filter(({ isExtra }) => !isExtra);
+    const results = [...(await run(usual, engines))];
+    if (values['newer-engines']) {
+      const repeated = usual.filter(({ suite }) => suite.isRepeated);
+      for (const set of engineSets) if (set !== engines) results.push(...(await run(repeated, set)));
+    }
     // The long tests get an instance without the plans of the others, because audits and rebuilds read all plans.
-    const results = [
-      ...(await run(chosen.filter(({ isExtra }) => !isExtra))),
-      ...(await run(extra.filter(isDue), startByMs)),
+    results.push(
+      ...(await run(extra.filter(isDue), engines, startByMs)),
       ...extra.filter((each) => !isDue(each)).map((each) => [each, skipped('left to another seed')] as const),
-    ];
+    );
     console.log(summarise(results, signal.aborted));
     return signal.aborted || results.some(([, { failed }]) => failed > 0) ? 1 : 0;
   },
 );
+
+function toEngineSet(name: string): EngineSet {
+  const set = engineSets.find((each) => each === name);
+  if (set === undefined) throw new CliError(`--engines must be ${engineSets.join(' or ')}, not ${name}`);
+  return set;
+}
+
+/** Returns the address without a final slash, so that paths can be appended. */
+function toUrl(address: string): string {
+  const isValid = /^https?:\/\/[^,?#]+$/.test(address) && URL.canParse(address);
+  if (!isValid) throw new CliError('--elasticsearch must be one URL, such as http://127.0.0.1:9200');
+  return address.replace(/\/+$/, '');
+}
 
 /** Returns a whole number below 2³¹. */
 function toSeed(seed: string): string {

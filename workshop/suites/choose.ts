@@ -9,6 +9,8 @@ export interface Chosen {
   readonly files: readonly string[];
   /** Whether it runs only because of `--all`. */
   readonly isExtra: boolean;
+  /** Name of the newer engines that it runs on; undefined for Debian's. */
+  readonly engines?: string;
 }
 
 /**

@@ -7,6 +7,7 @@ import { seconds } from '../../local/print.ts';
 import { withOwnInstance } from '../own-instance.ts';
 import { reportFolder } from '../reports.ts';
 import type { Lane } from '../suites.ts';
+import { type EngineSet, newerEngines } from '../tools/newer-engines.ts';
 import type { Chosen } from './choose.ts';
 import { runSuite, type SuiteResult, type SuiteSurroundings, suiteFailure } from './run-suite.ts';
 
@@ -28,6 +29,27 @@ interface TestRun {
   readonly name: string | undefined;
   /** Suites start before this time of `performance.now()`; later ones are skipped. Default: no limit. */
   readonly startByMs?: number | undefined;
+}
+
+/** Runs suites like `runLanes`, on newer engines. All of them fail if those cannot be installed. */
+export async function runOnEngines(
+  engines: EngineSet,
+  suites: readonly Chosen[],
+  testRun: TestRun,
+): Promise<readonly Result[]> {
+  const { instance, env, signal } = testRun;
+  if (suites.length === 0 || signal.aborted) return [];
+  const chosen = suites.map((each) => ({ ...each, engines }));
+  console.log(`\n── engines: ${engines}`);
+  let variables: Environment;
+  try {
+    variables = await newerEngines(engines, env['PATH']).provide({ instance, signal, print: console.log });
+  } catch (error) {
+    if (!(error instanceof CliError) && !signal.aborted) throw error;
+    console.error(error instanceof Error ? error.message : error);
+    return chosen.map((each) => [each, notRun('its engines are not installed')]);
+  }
+  return runLanes(chosen, { ...testRun, env: { ...env, ...variables } });
 }
 
 /** Runs suites in their lanes (see `Lane`); resolves with their results in the order in which they ended. */

@@ -25,4 +25,17 @@ test('prints each failure with its command, and the totals last', () => {
   ]);
   expect(lines.find((line) => line.startsWith('store'))).toContain('slower than expected');
   expect(lines.at(-1)).toBe('3 passed, 1 failed');
+
+  const onDebian = { suite, files: [], isExtra: false };
+  const onValkey = { ...onDebian, engines: 'valkey-9' };
+  const both = summarise(
+    [
+      [onDebian, result],
+      [onValkey, result],
+    ],
+    false,
+  );
+  expect(both).toContain('Run it alone: ./dev test --engines valkey-9 test/store/a.test.ts:7');
+  expect(both).toContain('\nstore on valkey-9 ');
+  expect(both).toEndWith('\n6 passed, 2 failed');
 });

@@ -13,14 +13,14 @@ export function summarise(
   results: readonly (readonly [Chosen, SuiteResult])[],
   interrupted: boolean,
 ): string {
-  const rows = results.map(([{ suite, isExtra }, result]) => [
-    isExtra && !suite.long ? `${suite.name} (long)` : suite.name,
+  const rows = results.map(([chosen, result]) => [
+    toTitle(chosen),
     result.passed,
     result.failed,
     result.skipped,
     seconds(result.tookMs),
-    `${suite.budgetS} s`,
-    result.reason ?? (result.tookMs > suite.budgetS * 1_000 ? 'slower than expected' : ''),
+    `${chosen.suite.budgetS} s`,
+    result.reason ?? (result.tookMs > chosen.suite.budgetS * 1_000 ? 'slower than expected' : ''),
   ]);
   const slowest = results
     .flatMap(([, { tests }]) => tests)
@@ -30,7 +30,7 @@ export function summarise(
   const sum = (count: (result: SuiteResult) => number) =>
     results.reduce((total, [, result]) => total + count(result), 0);
   return [
-    ...results.flatMap(([, { failures }]) => failures).map(describe),
+    ...results.flatMap(([chosen, { failures }]) => failures.map((failure) => describe(failure, chosen))),
     `\n${table([['suite', 'passed', 'failed', 'skipped', 'time', 'expected', ''], ...rows])}`,
     ...(slowest.length > 1 ? [`\nThe slowest tests:\n${table(slowest)}\n`] : []),
     ...(interrupted ? ['Interrupted: not every suite has run.'] : []),
@@ -38,8 +38,14 @@ export function summarise(
   ].join('\n');
 }
 
-function describe({ place, name, message }: Failure): string {
+function toTitle({ suite, isExtra, engines }: Chosen): string {
+  const name = isExtra && !suite.long ? `${suite.name} (long)` : suite.name;
+  return engines === undefined ? name : `${name} on ${engines}`;
+}
+
+function describe({ place, name, message }: Failure, { engines }: Chosen): string {
+  const option = engines === undefined ? '' : ` --engines ${engines}`;
   const filter = name === undefined ? '' : ` --name '${name.replaceAll("'", "'\\''")}'`;
   const title = name ?? `before or after the tests of ${place}`;
-  return `\nFailed: ${title}\n${message.replaceAll(/^/gm, '  ')}\nRun it alone: ./dev test ${place}${filter}`;
+  return `\nFailed: ${title}\n${message.replaceAll(/^/gm, '  ')}\nRun it alone: ./dev test${option} ${place}${filter}`;
 }
