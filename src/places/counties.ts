@@ -46,3 +46,7 @@ export function areNear(one: string, other: string): boolean {
   const around = new Set([one, ...neighborsOf(one)]);
   return around.has(other) || neighborsOf(other).some((county) => county !== '' && around.has(county));
 }
+
+const statesByFips = new Map([...counties.values()].map(({ county, state }) => [county.slice(0, 2), state]));
+
+export const stateOfCounty = (county: string): string | undefined => statesByFips.get(county.slice(0, 2));

@@ -31,6 +31,8 @@ export interface ReadOptions {
   readonly needsPlan?: boolean | undefined;
   /** Iterated only if CMS rates come without their plans. Undefined if stored plans may not change. */
   readonly stored?: AsyncIterable<StoredPlan> | Iterable<StoredPlan> | undefined;
+  /** Returns a stored plan, by default at its newest revision. Undefined if stored plans may not change. */
+  readonly readPlan?: ((objectId: string, revision?: number) => Promise<Plan | undefined>) | undefined;
 }
 
 export type Item = { readonly kind: 'plan'; readonly plan: StatedPlan } | Finding | MarketFact;

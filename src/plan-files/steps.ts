@@ -40,7 +40,13 @@ const maxConcurrent = 6;
 export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncGenerator<Step> {
   const { org, states, needsPlan, scope, stored, rules } = options;
   const changeable = rules === undefined ? undefined : stored;
-  const items = files.read({ org, states, needsPlan, stored: changeable?.list?.() });
+  const items = files.read({
+    org,
+    states,
+    needsPlan,
+    stored: changeable?.list?.(),
+    readPlan: changeable && ((objectId, revision) => changeable.revisions.readPlan(objectId, revision)),
+  });
   const declarations = new Declarations(scope);
   const withdrawn = new Set<MarketName>();
   const unplaced: string[] = [];

@@ -81,7 +81,7 @@ test('names what is wrong with a table', async () => {
     'code: "A B" is not a known form',
   );
   await expect(convert('id;name\n1;A\n')).rejects.toThrow('has no header with the columns');
-  for (const header of ['age 0,Age 21', 'age 0,age 0']) {
+  for (const header of ['age 0,Age 13', 'age 0,age 0']) {
     const premiums = `plan,planYear,ratingArea,${header}\nP-100,2026,1,300,400\n`;
     await expect(convertFiles({ 'premiums.csv': premiums })).rejects.toThrow('premiums.csv has the column "');
   }
@@ -213,24 +213,15 @@ test('premiums have the order of day and month that other cells of their table s
   const files = {
     'plans.csv': withRows(visit),
     'premiums.csv':
-      'plan,planYear,ratingArea,validFrom,validTo\nP,2026,1,1/4/2026,30/6/2026\nP,2026,1,1/7/2026,\n',
+      'plan,planYear,ratingArea,counties,validFrom,validTo\nP,2026,1,48201,1/4/2026,30/6/2026\nP,2026,1,48201,1/7/2026,\n',
   };
   const { plans, said } = await convertFiles(files);
   expect([plans[0]?.premiums, said]).toEqual([
     [
-      { ratingArea: 1, validFrom: '2026-04-01', validTo: '2026-06-30' },
-      { ratingArea: 1, validFrom: '2026-07-01' },
+      { ratingArea: 1, counties: ['48201'], validFrom: '2026-04-01', validTo: '2026-06-30' },
+      { ratingArea: 1, counties: ['48201'], validFrom: '2026-07-01' },
     ],
     [],
-  ]);
-});
-
-test('names the second row of a rating area, which is left out', async () => {
-  const premiums = 'plan,planYear,ratingArea,age 0\nP,2026,1,300\nP,2026,1,400\n';
-  const { plans, said } = await convertFiles({ 'plans.csv': withRows(visit), 'premiums.csv': premiums });
-  expect([plans[0]?.premiums, said]).toEqual([
-    [{ ratingArea: 1, prices: { '0': 300 } }],
-    ['premiums.csv row 3, ratingArea: "1" has two rows (plan P).'],
   ]);
 });
 
@@ -275,7 +266,7 @@ test('reads the amounts, costs, documents and attributes of a plan', async () =>
     familyDeductible: 1,
     drugDeductible: 2,
     familyDrugDeductible: 3,
-    outOfPocketLimit: 4,
+    outOfPocketLimit: 4000,
     familyOutOfPocketLimit: 5,
   };
   const own = {

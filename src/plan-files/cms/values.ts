@@ -1,5 +1,5 @@
 /** Values that several CMS files have. */
-import { counties, toCounties } from '../../places/counties.ts';
+import { stateOfCounty, toCounties } from '../../places/counties.ts';
 import { states, toState } from '../../plan/states.ts';
 import { readCounty, saysNothing } from '../sheets/cells.ts';
 import type { Row } from '../sheets/row.ts';
@@ -15,10 +15,6 @@ export function stateOfPlan(id: string): string | undefined {
   const state = id.slice(5, 7);
   return Object.hasOwn(states, state) ? state : undefined;
 }
-
-const statesByFips = new Map([...counties.values()].map(({ county, state }) => [county.slice(0, 2), state]));
-
-export const stateOfCounty = (county: string): string | undefined => statesByFips.get(county.slice(0, 2));
 
 /** Reads the FIPS code of a county, and reports it if it is missing or in another state. */
 export function requireCounty(row: Row, column: string, state: string): string | undefined {

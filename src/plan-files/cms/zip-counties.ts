@@ -1,8 +1,9 @@
+import { stateOfCounty } from '../../places/counties.ts';
 import type { Item } from '../layout.ts';
 import { readCounty, readNumber, readZipCode } from '../sheets/cells.ts';
 import type { CmsFile } from './kinds.ts';
 import { type States, visitRows } from './rows.ts';
-import { getOrAdd, stateOfCounty, toCurrentCodes } from './values.ts';
+import { getOrAdd, toCurrentCodes } from './values.ts';
 
 interface Part {
   readonly zipCode: string;

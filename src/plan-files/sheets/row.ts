@@ -31,6 +31,8 @@ export interface UnreadableCell extends Place {
   readonly problem?: string;
   /** Whether another cell has the value, so that nothing is missing. */
   readonly isIgnored?: true;
+  /** Whether the value is readable, and would be used if somebody confirmed it. */
+  readonly isImplausible?: true;
 }
 
 /** A row of a file, with the positions of its columns. */

@@ -5,7 +5,7 @@ import { nameTable, type UnreadableCell } from './row.ts';
 /** Says where a cell is, what is wrong with it, and what to do. */
 export function describe(cell: UnreadableCell): string {
   const { row, column, value, plan, problem } = cell;
-  const place = `${nameTable(cell)} row ${row}, ${column}`;
+  const place = row === 0 ? `${cell.file}, ${column}` : `${nameTable(cell)} row ${row}, ${column}`;
   const what = value === '' ? '' : `"${value.slice(0, 80)}" `;
   const whose = plan === undefined || column === 'plan' ? '' : ` (plan ${plan})`;
   return `${place}: ${what}${problem ?? explain(value)}${whose}.`;

@@ -2,36 +2,46 @@ import { toObjectId } from '../../plan/id.ts';
 import type { Item, Layout, ReadOptions } from '../layout.ts';
 import { textOf } from '../sheets/row.ts';
 import type { Table } from '../sheets/table.ts';
-import { statePlan, statePremiums } from '../stated-plan.ts';
+import { statePlan, stateRatesOnly, withRates } from '../stated-plan.ts';
 import { readHeader } from './columns.ts';
 import { groupRows } from './group-rows.ts';
-import { readPremiumTables, toPlanKey } from './premium-table.ts';
+import { findRateHeader, readRateTables, toPlanKey } from './premium-table.ts';
+import { shareRates } from './variant-rates.ts';
 
 /** Planbase's own tables: one row for each benefit, or for each rating area. */
 export const simpleTables: Layout = {
   name: 'a simple table',
   hasPlans: true,
   matches: (table) =>
+    findRateHeader(table) !== undefined ||
     readHeader(table)?.names.includes('plan') ||
     table.beginning.some((cells) => cells.map(textOf).includes('plan')),
   read: readSimpleTables,
 };
 
 async function* readSimpleTables(tables: readonly Table[], options: ReadOptions): AsyncGenerator<Item> {
-  const { org, needsPlan = false } = options;
-  const { premiums, others } = await readPremiumTables(tables);
-  const notes: string[] = [];
-  if (others.length > 0 || premiums.size === 0) {
-    for await (const rows of groupRows(others, needsPlan, (text) => notes.push(text))) {
-      const { id, planYear } = statePlan(rows, org);
-      const key = toPlanKey(id, planYear);
-      const found = premiums.get(key);
-      premiums.delete(key);
-      for (const text of notes.splice(0)) yield { kind: 'note', text };
-      yield { kind: 'plan', plan: statePlan(rows, org, found?.cells, found?.premiums) };
-    }
+  const { org, needsPlan = false, readPlan } = options;
+  const { rates: own, others, findings } = await readRateTables(tables);
+  const rates = await shareRates(own, options);
+  const note = (text: string) => findings.push({ kind: 'note', text });
+  const unrated: string[] = [];
+  for await (const rows of others.length > 0 ? groupRows(others, needsPlan, note) : []) {
+    yield* findings.splice(0);
+    const plan = statePlan(rows, org);
+    const key = toPlanKey(plan.id, plan.planYear);
+    const found = rates.get(key);
+    rates.delete(key);
+    // An export may have plans that never had rates.
+    const needsRates = found === undefined && own.size > 0 && plan.revision === undefined;
+    if (needsRates && (await readPlan?.(plan.objectId))?.premiums === undefined) unrated.push(plan.id);
+    yield { kind: 'plan', plan: found === undefined ? plan : withRates(plan, found.change) };
   }
-  for (const text of notes) yield { kind: 'note', text };
-  for (const found of premiums.values())
-    yield { kind: 'plan', plan: statePremiums(toObjectId(org, found.id, found.planYear), found) };
+  yield* findings;
+  for (const { id, planYear, revision, change, isOptional } of rates.values()) {
+    if (isOptional) continue;
+    const objectId = toObjectId(org, id, planYear);
+    yield { kind: 'plan', plan: stateRatesOnly({ id, planYear, objectId, revision }, change) };
+  }
+  for (const id of unrated)
+    yield { kind: 'gap', text: `Plan ${id} has no rates: add its rows to the rate table.` };
 }

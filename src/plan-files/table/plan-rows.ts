@@ -16,13 +16,8 @@ export type Cells = Readonly<Record<string, Cell | undefined>>;
  * @param revision the one that the table will be a copy of
  */
 export function toRows(plan: Plan, revision?: number): readonly Cells[] {
-  const { _org, objectId, planYear, planCostShares, benefits = [], documents, attributes } = plan;
-  const every: Cells = {
-    // `makePlan` puts the organisation and the year around it.
-    plan: objectId.slice(_org.length + 1, -`:${planYear}`.length) || objectId,
-    planYear,
-    revision: revision && writeRevision(revision),
-  };
+  const { planCostShares, benefits = [], documents, attributes } = plan;
+  const every = toKeyCells(plan, revision);
   const own: Cells = {
     ...pick(plan, knownColumns),
     ...pick(planCostShares, [...amounts, ...amountsPerPerson]),
@@ -45,6 +40,16 @@ export function toRows(plan: Plan, revision?: number): readonly Cells[] {
     }),
   );
   return [{ ...own, ...first }, ...others].map((row) => present({ ...row, ...every }));
+}
+
+/** Returns the cells that say which plan a row belongs to. */
+export function toKeyCells({ _org, objectId, planYear }: Plan, revision?: number): Cells {
+  return {
+    // `makePlan` puts the organization and the year around it.
+    plan: objectId.slice(_org.length + 1, -`:${planYear}`.length) || objectId,
+    planYear,
+    revision: revision && writeRevision(revision),
+  };
 }
 
 function writeYesNo(value: boolean | undefined): string | undefined {
@@ -81,7 +86,7 @@ function pick(members: object, names: readonly string[]): Cells {
 }
 
 /** Returns the cells with other names. */
-export function rename(cells: Cells = {}, toName: (name: string) => string): Cells {
+function rename(cells: Cells = {}, toName: (name: string) => string): Cells {
   return Object.fromEntries(Object.entries(cells).map(([name, cell]) => [toName(name), cell]));
 }
 

@@ -1,10 +1,11 @@
 import writeExcelFile from 'write-excel-file/universal';
 import { ExplainedError } from '../../lib/explained-error.ts';
+import { nameRates } from '../../plan/merge-rates.ts';
 import type { Plan } from '../../plan/types.ts';
 import { toCsv } from '../sheets/csv.ts';
 import { knownColumns, requiredColumns, sortLike } from './columns.ts';
 import { type Cells, toFormerRows, toRows, toText } from './plan-rows.ts';
-import { premiumColumns, toPremiumRows } from './premium-table.ts';
+import { premiumColumns, rateColumns, rateWords, toPremiumRows } from './premium-rows.ts';
 import { toTablePlan } from './table-plan.ts';
 
 /** A plan, and the revision that the table will be a copy of. */
@@ -23,6 +24,8 @@ interface Sheet {
   readonly columns: Set<string>;
   /** Every column that there may be, in the order of the header. */
   readonly order: readonly string[];
+  /** For columns that only other rows have a value in. */
+  readonly defaults: Cells;
   rows: number;
 }
 
@@ -39,6 +42,7 @@ export class PlanTable {
     toRows,
     columns: new Set(requiredColumns),
     order: knownColumns,
+    defaults: {},
     rows: 0,
   };
   readonly #premiums: Sheet = {
@@ -46,6 +50,7 @@ export class PlanTable {
     toRows: toPremiumRows,
     columns: new Set(),
     order: premiumColumns,
+    defaults: Object.fromEntries(rateColumns.map((name) => [name, rateWords.none])),
     rows: 0,
   };
   #org: string | undefined;
@@ -76,11 +81,12 @@ export class PlanTable {
       throw new ExplainedError(
         `An xlsx file has at most ${maxXlsxRows} rows. Export fewer plans, or a .csv file.`,
       );
-    const written = sheets.map(async ({ name, columns, order, toRows }) => {
+    const written = sheets.map(async ({ name, columns, order, defaults, toRows }) => {
       const header = sortLike(order, columns);
       const data = [header.map((column) => toXlsxCell(column))];
       for await (const { plan, revision } of readPlans()) {
-        for (const row of toRows(plan, revision)) data.push(header.map((column) => toXlsxCell(row[column])));
+        for (const row of toRows(plan, revision))
+          data.push(header.map((column) => toXlsxCell(row[column] ?? defaults[column])));
       }
       return { data, sheet: name, stickyRowsCount: 1 };
     });
@@ -89,12 +95,14 @@ export class PlanTable {
 
   /** Yields one of the tables as CSV. */
   async *toCsv(table: 'plans' | 'premiums', readPlans: ReadPlansAgain): AsyncGenerator<string> {
-    const { columns, order, toRows } = table === 'plans' ? this.#plans : this.#premiums;
+    const { columns, order, defaults, toRows } = table === 'plans' ? this.#plans : this.#premiums;
     const header = sortLike(order, columns);
     // Without the mark, Excel reads UTF-8 as another encoding.
     yield `\uFEFF${toCsv(header)}`;
     for await (const { plan, revision } of readPlans()) {
-      const rows = toRows(plan, revision).map((row) => toCsv(header.map((name) => toText(row[name]))));
+      const rows = toRows(plan, revision).map((row) =>
+        toCsv(header.map((name) => toText(row[name] ?? defaults[name]))),
+      );
       yield rows.join('');
     }
   }
@@ -120,7 +128,10 @@ function toCodes(text: string): string {
  * Returns why an import of these rows would not give the plan again; undefined if it would. A price may be worded
  * differently: with another `text`, or as a copay of 0 instead of a coinsurance of 0.
  */
-function findLoss({ premiums, ...plan }: Plan): string | undefined {
+function findLoss({ premiums = [], ...plan }: Plan): string | undefined {
+  const periods = premiums.map(nameRates);
+  const repeated = periods.find((name, at) => periods.indexOf(name) !== at);
+  if (repeated !== undefined) return `it has two premiums for ${repeated}`;
   const unreadable: string[] = [];
   const rows = toFormerRows(plan).map((row) => ({ ...row, place: { file: '', row: 1 } }));
   const read = toTablePlan(rows, plan._org, ({ column }) => unreadable.push(column));
