@@ -16,6 +16,7 @@ import { sendAll } from './import/send-all.ts';
 import { type Answer, maxLineBytes, Sender } from './import/sender.ts';
 
 const connectMs = 5_000;
+const maxWaits = 12;
 
 /** A question that these plans answer: which silver plans can a 40-year-old buy in Harris County, and at what price? */
 export const exampleQuestion = '/v1/plans?planYear=2026&county=48201&age=40&metalLevel=Silver&sort=premium';
@@ -135,9 +136,10 @@ async function send(
 async function writeNew(
   source: string,
   plans: readonly Plan[],
-  { apiUrl, token, print }: Target,
+  target: Target,
   signal: AbortSignal,
 ): Promise<void> {
+  const { apiUrl, token, print } = target;
   const body = new Blob(plans.map((each) => `${JSON.stringify(each)}\n`));
   const lines = readLines(body.stream().getReader(), maxLineBytes);
   const answers: Answer[] = [];
@@ -152,13 +154,18 @@ async function writeNew(
   if (refused !== undefined) throw new CliError(`${source}: ${JSON.stringify(refused.problem)}`);
   const created = answers.filter(({ outcome }) => outcome === 'created').length;
   const known = answers.length - created;
-  if (created > 0) await untilSearchable(apiUrl, token, answers);
+  if (created > 0) await untilSearchable(target, answers);
   print(`${source}: ${created} plans were written${known > 0 ? `, ${known} were there already` : ''}`);
 }
 
 /** People search next, so a list that waits for the newest plan is requested first. */
-async function untilSearchable(apiUrl: string, token: string, answers: readonly Answer[]): Promise<void> {
+async function untilSearchable(target: Target, answers: readonly Answer[]): Promise<void> {
   const revisions = answers.map(({ etag = '""' }) => Number(etag.slice(1, -1)));
-  const headers = { authorization: `Bearer ${token}`, 'change-token': `${Math.max(...revisions)}` };
-  await (await fetch(`${apiUrl}/v1/plans?limit=1`, { headers })).arrayBuffer();
+  const headers = { 'change-token': `${Math.max(...revisions)}` };
+  // Each request waits for up to five seconds.
+  for (let attempt = 0; attempt < maxWaits; attempt++) {
+    const { status } = await send(target, 'GET', '/v1/plans?limit=1', [503], { headers });
+    if (status !== 503) return;
+  }
+  target.print('The examples are stored, but not searchable yet.');
 }

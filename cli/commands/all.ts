@@ -17,6 +17,7 @@ const instanceCommands: Commands = {
 /** Clients of the API. */
 const clientCommands: Commands = {
   token: async () => (await import('./token.ts')).token,
+  fetch: async () => (await import('./fetch.ts')).fetchPlans,
   import: async () => (await import('./import.ts')).importPlans,
   export: async () => (await import('./export.ts')).exportPlans,
   console: async () => (await import('./console.ts')).devConsole,

@@ -16,6 +16,7 @@ import { printUpgrades } from '../../local/upgrade-progress.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { hidePasswords } from '../../src/lib/hide-passwords.ts';
 import { Names } from '../../src/names.ts';
+import { exampleState, exampleYears } from '../examples/market.ts';
 import { exampleQuote, hasOwnPlans, writeExampleMarket, writeExamples } from '../examples.ts';
 
 export const up = defineCommand(
@@ -74,7 +75,7 @@ export const up = defineCommand(
         throw new CliError(`Already running, without replicas. Stop it first: ${program} down`);
       if (values.public && !(await isPublic(toEndpoints(instance, env).apiUrl)))
         throw new CliError(`Already running, without public access. Stop it first: ${program} down`);
-      console.log(`Already running. See ${program} status.\n\n${addresses(instance, env)}`);
+      console.log(`Already running. See ${program} status.\n\n${describeAddresses(instance, env)}`);
       return 0;
     }
     const { control } = started;
@@ -127,7 +128,9 @@ async function mainJob(
     const names = new Names(env['NAME_PREFIX'] || undefined);
     const isOwn = await hasOwnPlans({ redisUrl, names }, { instance, token });
     if (isOwn && (await read({ url: apiUrl, token }, examplePath)) === undefined) {
-      console.log(`\nThe store has plans, so no examples were written.\n\n${addresses(instance, env)}`);
+      console.log(
+        `\nThe store has plans, so no examples were written.\n\n${describeAddresses(instance, env)}`,
+      );
       return 0;
     }
     const { text, isFound } = await runMainJob({ instance, apiUrl, elasticsearchUrl, token, print });
@@ -135,7 +138,7 @@ async function mainJob(
       await writeExamples({ instance, apiUrl, token, print }, signal);
       await writeExampleMarket({ instance, apiUrl, token, print }, signal);
     }
-    console.log(`\n${text}\n\n${addresses(instance, env)}\n\n${describeNextSteps(apiUrl, env)}`);
+    console.log(`\n${text}\n\n${describeAddresses(instance, env)}\n\n${describeNextSteps(apiUrl, env)}`);
     if (isFound) return 0;
   } catch (error) {
     // After Ctrl-C, the engines stop, and requests fail.
@@ -162,11 +165,11 @@ function describeNextSteps(apiUrl: string, env: Environment): string {
       'Get a quote',
       `curl ${apiUrl}/v1/quotes${authorization} -H 'Content-Type: application/json' -d '${body}'`,
     ],
-    ['Load real plans', `${program} import FILE…`],
+    ['Load real plans', `${program} fetch ${exampleYears.at(-1)} --state ${exampleState}`],
   ]);
 }
 
-function addresses(instance: Instance, env: Environment): string {
+export function describeAddresses(instance: Instance, env: Environment): string {
   const { apiUrl, authIssuer, redisUrl, elasticsearchUrls, external } = toEndpoints(instance, env);
   const management = external.has('rabbitmq')
     ? 'as in RABBITMQ_URL'

@@ -1,0 +1,105 @@
+import { join } from 'node:path';
+import { CliError } from '../../local/cli-error.ts';
+import { withLock } from '../../local/lock.ts';
+import { program } from '../../local/program.ts';
+import { ProgressBar } from '../../src/commands/progress-bar.ts';
+import { toReason } from '../../src/lib/error-reason.ts';
+import { hidePasswords } from '../../src/lib/hide-passwords.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
+import { checkFile } from './check-file.ts';
+import { download, readKept } from './download.ts';
+import type { Source } from './sources.ts';
+
+interface Failed {
+  readonly source: Source;
+  readonly reason: string;
+}
+
+/**
+ * Brings the files in a folder up to date, and returns the paths of those to import. Throws a CliError if a required
+ * one fails, after trying all, so that one message names everything that must be fetched by hand.
+ *
+ * @param importOptions the options of an `import` command that does what this fetch would have done
+ */
+export async function downloadAll(
+  sources: readonly Source[],
+  folder: string,
+  importOptions: readonly string[],
+  signal: AbortSignal,
+): Promise<string[]> {
+  console.error(`Downloading to ${folder}`);
+  const paths: string[] = [];
+  const failures: Failed[] = [];
+  const downloadEach = async () => {
+    for (const source of sources) {
+      const path = join(folder, source.name);
+      try {
+        await downloadWithProgress(source, path, signal);
+        paths.push(path);
+      } catch (error) {
+        signal.throwIfAborted();
+        const failed = { source, reason: toReason(error) };
+        if (source.without === undefined) failures.push(failed);
+        else if (await warn(failed, path)) paths.push(path);
+      }
+    }
+  };
+  await withLock(join(folder, '.lock'), downloadEach, signal);
+  if (failures.length > 0) throw new CliError(describeFailures(failures, paths, importOptions));
+  return paths;
+}
+
+async function downloadWithProgress({ name, url }: Source, path: string, signal: AbortSignal): Promise<void> {
+  const bar = new ProgressBar();
+  try {
+    const { isChanged, lastModified } = await download({
+      url,
+      path,
+      signal,
+      check: (part) => checkFile(part, name),
+      onProgress: (done, total) => bar.at({ done, total, text: `${name}, ${toMegabytes(done)}` }),
+    });
+    const day = new Date(lastModified ?? '').toJSON()?.slice(0, 10);
+    const published = day === undefined ? '' : `, published ${day}`;
+    const outcome = isChanged ? `downloaded ${toMegabytes(Bun.file(path).size)}` : 'unchanged';
+    bar.say(`${name}: ${outcome}${published}`);
+  } finally {
+    bar.end();
+  }
+}
+
+const toMegabytes = (bytes: number) => `${(bytes / 1e6).toFixed(1)} MB`;
+
+/** Says what the failure of an optional file means. Returns whether an earlier copy can stand in. */
+async function warn(failed: Failed, path: string): Promise<boolean> {
+  const { url, without } = failed.source;
+  const isKept = (await readKept({ url, path })) !== undefined;
+  const consequence = isKept ? 'Using the copy from an earlier run.' : `Without this file, ${without}.`;
+  console.error(`Warning: ${describe(failed)}\n  ${consequence}`);
+  return isKept;
+}
+
+function describe({ source: { name, url, option }, reason }: Failed): string {
+  const cause = toPrintable(reason).replace(/\.$/, '');
+  return `Could not download ${name}: ${cause}.\n  ${hidePasswords(url)} (to use another address: --${option} URL)`;
+}
+
+function describeFailures(
+  failures: readonly Failed[],
+  paths: readonly string[],
+  importOptions: readonly string[],
+): string {
+  const words = [...failures.map(({ source }) => source.name), ...paths, ...importOptions];
+  return [
+    ...failures.map(describe),
+    '',
+    'Nothing was imported. CMS publishes the files of a plan year around October 30 of the year before.',
+    'Run the command again to resume, or download what is missing into the current folder by hand and run:',
+    `  ${program} import ${words.map(quote).join(' ')}`,
+  ].join('\n');
+}
+
+/** Quotes a word for a POSIX shell. */
+function quote(word: string): string {
+  return /^[\w./:,@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+}

@@ -1,0 +1,143 @@
+import { afterAll, expect, setDefaultTimeout, test } from 'bun:test';
+import { join } from 'node:path';
+import { zipSync } from 'fflate';
+import { writeExampleMarket } from '../../cli/examples.ts';
+import { FileServer } from '../../cli/fetch/file-server.fixture.ts';
+import { mapEach, readList } from '../../local/api.ts';
+import { makeFolder } from '../support/at-end.ts';
+import { readEnd } from '../support/command.ts';
+import { api, call, instance, token } from '../support/planbase.ts';
+import { unique } from '../support/plans.ts';
+
+setDefaultTimeout(60_000);
+
+const org = `fetch-${unique()}.example`;
+const bearer = await token({ org });
+const headers = { authorization: `Bearer ${bearer}` };
+const folder = makeFolder();
+const server = await FileServer.start();
+
+const plans = [
+  { state: 'TX', id: '11111TX0010001', county: '48201' },
+  { state: 'TX', id: '11111TX0010002', county: '48201' },
+  { state: 'OK', id: '11111OK0010001', county: '40109' },
+];
+const ages = ['0-14', ...Array.from({ length: 49 }, (_, index) => 15 + index), '64 and over'];
+
+function publish(name: string, header: string, toRows: (plan: (typeof plans)[number]) => string | string[]) {
+  const rows = new Set([header, ...plans.flatMap(toRows)]);
+  server.publish(name, zipSync({ 'Any Name.csv': Buffer.from([...rows].join('\n')) }));
+}
+
+const publishRates = (rate: number) =>
+  publish(
+    'rate-puf.zip',
+    'BusinessYear,StateCode,IssuerId,RateEffectiveDate,RateExpirationDate,PlanId,RatingAreaId,Age,IndividualRate',
+    ({ state, id }) =>
+      ages.map((age) => `2027,${state},11111,2027-01-01,2027-12-31,${id},Rating Area 1,${age},${rate}`),
+  );
+
+publishRates(400);
+publish(
+  'plan-attributes-puf.zip',
+  'BusinessYear,StateCode,IssuerId,MarketCoverage,DentalOnlyPlan,StandardComponentId,PlanId,ServiceAreaId,PlanType,' +
+    'MetalLevel,PlanEffectiveDate,TEHBDedInnTier1Individual,EHBPercentTotalPremium',
+  ({ state, id }) =>
+    `2027,${state},11111,Individual,No,${id},${id}-01,${state}S001,HMO,Silver,1/1/2027,$500,1`,
+);
+publish(
+  'benefits-and-cost-sharing-puf.zip',
+  'PlanId,BenefitName,IsCovered,CopayInnTier1,CoinsInnTier1',
+  ({ id }) => `${id}-01,Specialist Visit,Covered,$30.00,Not Applicable`,
+);
+publish(
+  'service-area-puf.zip',
+  'BusinessYear,StateCode,IssuerId,ServiceAreaId,CoverEntireState,County,PartialCounty',
+  ({ state, county }) => `2027,${state},11111,${state}S001,No,${county},No`,
+);
+publish(
+  'individual_market_medical.zip',
+  'State Code,FIPS County Code,Plan ID (Standard Component),Rating Area',
+  ({ state, county, id }) => `${state},${county},${id},Rating Area 1`,
+);
+server.publish(
+  'tab20_zcta520_county20_natl.txt',
+  'GEOID_ZCTA5_20|GEOID_COUNTY_20|AREALAND_PART\n77004|48201|1000\n',
+);
+
+/** Never without `--base-url`, which keeps all requests on the test's server. */
+function runFetch(args: readonly string[], env: Record<string, string> = {}) {
+  const options = ['--base-url', server.url, '--folder', folder, '--token', bearer];
+  server.statuses.length = 0;
+  return readEnd(
+    Bun.spawn([process.execPath, 'cli/main.ts', 'fetch', ...options, ...args], {
+      env: { ...process.env, ...env },
+      stderr: 'pipe',
+    }),
+  );
+}
+
+const listIds = async () =>
+  (await readList<{ objectId: string }>({ url: api, token: bearer }, '/v1/plans?limit=100')).map(
+    ({ objectId }) => objectId,
+  );
+
+async function quote() {
+  const body = { zipCode: '77004', planYear: 2027, income: 30_000, people: [{ age: 34 }] };
+  return (await call('POST', '/v1/quotes', { body, headers })).json();
+}
+
+await writeExampleMarket({ instance, apiUrl: api, token: bearer, print() {} }, new AbortController().signal);
+afterAll(async () => {
+  const anyRevision = { headers: { ...headers, 'if-match': '*' } };
+  await mapEach(await listIds(), (id) => call('DELETE', `/v1/plans/${id}`, anyRevision));
+});
+
+test('failed downloads name their addresses and the import command, and store nothing', async () => {
+  server.publish('page', '<!doctype html><title>Not found</title>');
+  const damaged = Buffer.from(zipSync({ 'rates.csv': Buffer.from('400.00') }, { level: 0 }));
+  damaged.write('900', damaged.indexOf('400.00'));
+  server.publish('damaged', damaged);
+  const addresses = ['--rates-url', `${server.url}/damaged`, '--landscape-url', `${server.url}/page`];
+  const { code, errors } = await runFetch(['2027', '--state', 'tx', ...addresses]);
+  expect(errors).toContain('Could not download rate-puf.zip: the archive is damaged');
+  expect(errors).toContain(`sent a web page instead.\n  ${server.url}/page`);
+  expect(errors).toContain(
+    `./dev import rate-puf.zip individual_market_medical.zip ${join(folder, '2027', 'plan-attributes-puf.zip')} `,
+  );
+  expect(errors).toEndWith(' --replace --state TX --token TOKEN\n');
+  expect(code).toBe(1);
+});
+
+test.each([
+  [['2027', '--state', 'TX,CA'], 'no plans for California, so nothing was imported'],
+  [['2026'], 'has no plans for 2026'],
+])('%j is refused before the examples are removed', async (args, sentence) => {
+  const { code, errors } = await runFetch(args);
+  expect([code, errors]).toEqual([1, expect.stringContaining(sentence)]);
+  expect((await call('GET', `/v1/plans/${org}:98101TX0010003-06:2027`, { headers })).status).toBe(200);
+});
+
+test('one state replaces the examples and gives a tax credit, also without the optional files', async () => {
+  const { code, errors } = await runFetch(['2027', '--state', 'TX']);
+  expect(errors).toContain('Without this file, plans get no link to their provider directory.');
+  expect(errors).toMatch(/Removed \d+ example plans.*\n2 plans are searchable\.\n$/s);
+  expect(code).toBe(0);
+  expect(await listIds()).toEqual([`${org}:11111TX0010001-01:2027`, `${org}:11111TX0010002-01:2027`]);
+  expect(await quote()).toMatchObject({ subsidy: { status: 'estimated' }, total: 2 });
+});
+
+test('run again, it downloads only a corrected file, updates the stored plans, and adds the other states', async () => {
+  publishRates(410);
+  const { code } = await runFetch(['2027']);
+  expect([code, server.statuses]).toEqual([0, [304, 304, 200, 304, 304, 404, 404, 304]]);
+  expect(await quote()).toMatchObject({ items: [{ premium: 410 }, { premium: 410 }] });
+  expect(await listIds()).toHaveLength(3);
+});
+
+test('downloads go through the proxy in the environment, and requests to the API do not', async () => {
+  const empty = await FileServer.start();
+  const env = { http_proxy: server.url, no_proxy: '', NO_PROXY: '' };
+  const { code } = await runFetch(['2027', '--base-url', empty.url], env);
+  expect([code, empty.statuses, server.statuses.length]).toEqual([0, [], 8]);
+});
