@@ -1,6 +1,7 @@
 import { CliError } from '../local/cli-error.ts';
 import { Interrupted } from '../local/interrupt.ts';
 import { isCheckout, isProduction, program } from '../local/program.ts';
+import { bypassProxy } from '../local/proxy.ts';
 import { type Commands, exitCodes } from '../src/commands/command.ts';
 import { runProgram } from '../src/commands/program.ts';
 import { hidePasswords } from '../src/lib/hide-passwords.ts';
@@ -10,6 +11,7 @@ export async function runCli(commands: Commands): Promise<never> {
   // The engines' user must be able to read the files of an instance, whatever the umask of the shell.
   if (!isProduction) process.umask(0o022);
   try {
+    bypassProxy(process.env);
     const note = describeEnvironment();
     process.exit(await runProgram({ name: program, commands, note }, process.argv.slice(2), process.env));
   } catch (error) {
