@@ -2,6 +2,7 @@ import type { Bench } from './bench.ts';
 import { dayBench } from './day.ts';
 import { failoverBench } from './failover.ts';
 import { federalBench } from './federal.ts';
+import { fetchBench } from './fetch.ts';
 import { functionsBench } from './functions.ts';
 import { importBenches } from './imports.ts';
 import { quotesBench } from './quotes.ts';
@@ -18,6 +19,7 @@ export const benches: readonly Bench[] = [
   federalBench,
   quotesBench,
   ...importBenches,
+  fetchBench,
 ];
 
 /** Names of earlier versions, and the benchmarks that measure the same today. */

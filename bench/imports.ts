@@ -86,7 +86,7 @@ export async function measureImport(
 }
 
 /** Creates a plan, and waits until the index, which is then no longer being filled, has its copy. */
-async function untilCopied({ apiUrl, elasticsearchUrl, token }: Place): Promise<void> {
+export async function untilCopied({ apiUrl, elasticsearchUrl, token }: Place): Promise<void> {
   await createPlan(apiUrl, token);
   const readMapping = async () => (await fetch(`${elasticsearchUrl}/planbase-plans/_mapping`)).text();
   while ((await readMapping()).includes('isFilling')) await Bun.sleep(200);
