@@ -5,6 +5,7 @@ import { bypassProxy } from '../local/proxy.ts';
 import { type Commands, exitCodes } from '../src/commands/command.ts';
 import { runProgram } from '../src/commands/program.ts';
 import { hidePasswords } from '../src/lib/hide-passwords.ts';
+import { toPrintable } from '../src/lib/printable.ts';
 
 /** Runs the command that the arguments of this process name, and exits. */
 export async function runCli(commands: Commands): Promise<never> {
@@ -15,7 +16,8 @@ export async function runCli(commands: Commands): Promise<never> {
     const note = describeEnvironment();
     process.exit(await runProgram({ name: program, commands, note }, process.argv.slice(2), process.env));
   } catch (error) {
-    console.error(hidePasswords(formatError(error)));
+    // Errors may quote files and stored plans.
+    for (const line of hidePasswords(formatError(error)).split('\n')) console.error(toPrintable(line));
     process.exit(error instanceof Interrupted ? exitCodes.interrupted : exitCodes.failure);
   }
 }

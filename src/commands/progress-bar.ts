@@ -1,3 +1,5 @@
+import { toPrintable } from '../lib/printable.ts';
+
 const barWidth = 30;
 
 /** The progress of a task. */
@@ -31,10 +33,10 @@ export class ProgressBar {
     this.#drawn = undefined;
   }
 
-  /** Prints a line above the bar. */
+  /** Prints a line above the bar. It may have text from files or stored plans. */
   say(text: string): void {
     this.clear();
-    process.stderr.write(`${text}\n`);
+    process.stderr.write(`${toPrintable(text)}\n`);
   }
 
   /** Stops drawing. */
