@@ -167,7 +167,7 @@ test('--dry-run compares lines with the stored plans', async () => {
   await run(JSON.stringify([first, second]));
   const { printed } = await run(JSON.stringify([first, { ...second, planType: 'HMO' }, third]), '--dry-run');
   expect(printed).toStartWith(
-    `changed  ${second.objectId}\n  planType: ${second.planType} → HMO\nnew      ${third.objectId}\n`,
+    `changed  ${second.objectId}\n  Plan type: ${second.planType} → HMO\nnew      ${third.objectId}\n`,
   );
   expect(printed).toContain('1 unchanged');
 });
@@ -214,7 +214,7 @@ test('--dry-run prints what would change, and stores nothing', async () => {
   const { printed, code } = await run(changed, '--dry-run');
   expect(printed.split('\n')).toEqual([
     'changed  example.com:P:2026',
-    '  X-ray, copay: $30 → $35',
+    '  X-ray: $30 copay → $35 copay',
     'new      example.com:R:2026',
     'missing  example.com:Q:2026',
     '1 new  1 changed  0 deleted  0 kept  0 unchanged  1 missing  0 invalid',
@@ -223,7 +223,7 @@ test('--dry-run prints what would change, and stores nothing', async () => {
   expect([code, bodies()]).toEqual([0, before]);
   const other = table.replace('copay', 'coinsurance').replace('0,X-ray,yes,$30', '5,X-ray,yes,7%');
   const { printed: amounts } = await run(other, '--dry-run');
-  for (const text of ['  deductible: $0 → $5\n', '  X-ray, coinsurance: nothing → 7%\n'])
+  for (const text of ['  Deductible: $0 → $5\n', '  X-ray: $30 copay → $30 copay and 7% coinsurance\n'])
     expect(amounts).toContain(text);
   const invalid = await run('{"objectId":"x"}\n', '--dry-run');
   expect([invalid.code, invalid.printed]).toEqual([
@@ -355,11 +355,13 @@ test('an export changes only what was edited since, whoever has changed the rest
   const { code, output } = await run(prices('$30', '$99', revision), '--replace');
   expect([code, output]).toEqual([
     1,
-    expect.stringContaining('Scan stays $95.00: it was changed after the export, and the file says $99.00'),
+    expect.stringContaining(
+      'Scan stays $95 copay: it was changed after the export, and the file says $99 copay',
+    ),
   ]);
   // A value that was changed back in the file does not stay without a word.
   expect(output).toContain(
-    'Scan review, copay stays $35: it was changed after the export, and the file says $30',
+    'Scan review stays $35 copay: it was changed after the export, and the file says $30 copay',
   );
   expect(copays()).toEqual(['Scan 95', 'Scan review 35']);
 });
@@ -411,7 +413,7 @@ test('services and values that a table lacks stay, except with --remove-missing'
     code: 1,
     output: '',
     printed: expect.stringContaining(
-      `changed  example.com:P:2026\n  Scan review, copay: $30 → $35\n  ${kept}`,
+      `changed  example.com:P:2026\n  Scan review: $30 copay → $35 copay\n  ${kept}`,
     ),
   });
   expect(await run(only, '--replace')).toMatchObject({ code: 1, output: expect.stringContaining(kept) });

@@ -1,20 +1,17 @@
-import { readLine } from '../../src/handlers/imports/read-line.ts';
 import type { Line } from '../../src/json/lines.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import { describeChanges } from '../../src/plan/describe.ts';
-import type { Plan } from '../../src/plan/types.ts';
+import { type ChangeLine, describeChanges, writeLine } from '../../src/plan/describe.ts';
 import { describeDeclaration } from '../../src/plan-files/declarations.ts';
 import type { Step } from '../../src/plan-files/steps.ts';
 import type { ExportedPlans } from './exported-plans.ts';
-import { explain } from './failures.ts';
+import { readPlanLine } from './read-plan-line.ts';
 import { describeNote } from './report.ts';
-import { maxLineBytes } from './sender.ts';
 
 /** What an import would do with a plan or a line. */
 interface Comparison {
   readonly kind: keyof typeof none;
   readonly text: string;
-  readonly changes?: readonly string[];
+  readonly changes?: readonly ChangeLine[];
   /** What would not be as the file says. */
   readonly notes?: readonly string[];
 }
@@ -35,7 +32,7 @@ export async function printComparisons(
     counts[kind]++;
     isWhole &&= kind !== 'invalid' && notes.length === 0;
     if (kind !== 'unchanged' || notes.length > 0) console.log(`${kind.padEnd(8)} ${toPrintable(text)}`);
-    for (const detail of [...changes, ...notes.map((note) => `${note}.`)])
+    for (const detail of [...changes.map(writeLine), ...notes.map((note) => `${note}.`)])
       console.log(`  ${toPrintable(detail)}`);
   };
   for await (const comparison of comparisons) list(comparison);
@@ -86,13 +83,4 @@ export async function* compareLines(
       yield { kind: 'changed', text: objectId, changes: describeChanges(former.plan, plan) };
     }
   }
-}
-
-/** Reads a line as the API does. A line that deletes a plan has no `plan`. */
-export function readPlanLine(bytes: Uint8Array | undefined) {
-  const read = readLine(bytes, maxLineBytes);
-  if ('refused' in read) return { problem: explain(read.refused.body) };
-  const { plan: objectId, base, body } = read.document;
-  // `readLine` has checked it.
-  return { objectId, revision: Number(base), plan: body === '' ? undefined : (JSON.parse(body) as Plan) };
 }

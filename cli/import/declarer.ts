@@ -1,6 +1,5 @@
 import { CliError } from '../../local/cli-error.ts';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
-import { toPrintable } from '../../src/lib/printable.ts';
 import { type Declaration, describeDeclaration, toMarketPath } from '../../src/plan-files/declarations.ts';
 import { type Api, patch } from './api.ts';
 import { readReason } from './sender.ts';
@@ -29,7 +28,7 @@ export class Declarer {
   async declare(declarations: readonly Declaration[]): Promise<void> {
     for (const declaration of declarations) {
       if (!(await this.#send(declaration))) return;
-      this.#bar.say(toPrintable(`Declared for ${describeDeclaration(declaration)}.`));
+      this.#bar.say(`Declared for ${describeDeclaration(declaration)}.`);
       if (declaration.body.benchmarkPlans !== undefined)
         this.#withdrawn.delete(toMarketPath(declaration.market));
     }
@@ -38,7 +37,7 @@ export class Declarer {
   warnIfWithdrawn(): void {
     if (this.#withdrawn.size === 0) return;
     const markets = [...this.#withdrawn.values()].join(', ');
-    this.#bar.say(toPrintable(`Quotes for ${markets} have no tax credit until this import is complete.`));
+    this.#bar.say(`Quotes for ${markets} have no tax credit until this import is complete.`);
   }
 
   /** Returns false if the API is of a version without declarations. */

@@ -47,7 +47,7 @@ async function send(paths: readonly string[], options: ImportOptions): Promise<n
 /** Reads the whole file first, because a resumed import skips its beginning. */
 async function readDeclarations(path: string | undefined, signal: AbortSignal): Promise<Declaration[]> {
   if (path === undefined) throw new CliError('--whole-market needs a file, not standard input.');
-  const { readPlanLine } = await import('./compare-plans.ts');
+  const { readPlanLine } = await import('./read-plan-line.ts');
   const file = new PlanFile(openSource(path), 0, maxLineBytes);
   const declarations = new Declarations('whole');
   const refuse = (reason: string) =>

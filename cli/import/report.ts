@@ -1,5 +1,4 @@
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
-import { toPrintable } from '../../src/lib/printable.ts';
 import type { Decision, Note } from '../../src/plan-files/decide.ts';
 import type { Step } from '../../src/plan-files/steps.ts';
 import { UnreadableCells } from './unreadable-cells.ts';
@@ -53,7 +52,7 @@ export class Report {
   }
 
   end(): void {
-    for (const text of this.#cells.describe()) this.#bar.say(toPrintable(text));
+    for (const text of this.#cells.describe()) this.#bar.say(text);
   }
 
   #addDecision({ label, cells, notes }: Decision): void {
@@ -63,7 +62,7 @@ export class Report {
   }
 
   #say(text: string): void {
-    if (!this.#said.has(text)) this.#bar.say(toPrintable(text));
+    if (!this.#said.has(text)) this.#bar.say(text);
     this.#said.add(text);
   }
 }

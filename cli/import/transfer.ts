@@ -115,7 +115,7 @@ export async function transfer(
     ...api,
     signal,
     target: { ...target, isStrict: table !== undefined },
-    say: (text) => bar.say(toPrintable(text)),
+    say: (text) => bar.say(text),
   };
   let finished = false;
   try {

@@ -4,8 +4,7 @@
  */
 import { toReason } from '../lib/error-reason.ts';
 import { ExplainedError } from '../lib/explained-error.ts';
-import { findChanges, onlyOrder } from '../plan/describe.ts';
-import type { Plan } from '../plan/types.ts';
+import { type ChangeLine, describeChanges } from '../plan/describe.ts';
 import { type Decision, isWritten, type Note } from '../plan-files/decide.ts';
 import { type Declaration, describeDeclaration } from '../plan-files/declarations.ts';
 import { openFiles } from '../plan-files/layouts.ts';
@@ -13,7 +12,6 @@ import { describe } from '../plan-files/sheets/unreadable.ts';
 import { readSteps } from '../plan-files/steps.ts';
 import { type PlanAtRevision, PlanTable } from '../plan-files/table/plan-table.ts';
 import type { components } from '../routes/generated/types.ts';
-import { describeRevisions, type Line } from './changes.ts';
 import { FilesApi, SignedOutError, SinglePlans, toRevision } from './files-api.ts';
 import { compareMarkets } from './files-markets.ts';
 import { type MarketWrites, type Saved, Saving, Writes } from './files-writes.ts';
@@ -43,7 +41,7 @@ export interface Tasks {
 /** A plan that would change, or whose file says something that is not done. */
 export interface CheckedPlan extends Pick<Decision, 'kind' | 'objectId'> {
   readonly name: string;
-  readonly changes: readonly Line[];
+  readonly changes: readonly ChangeLine[];
   readonly notes: readonly Note[];
 }
 
@@ -133,15 +131,8 @@ async function check(api: FilesApi, given: Parameters<Tasks['check']>[0]): Promi
 
 function toChecked({ kind, objectId, plan, former, notes }: Decision): CheckedPlan {
   const changes =
-    kind === 'changed' && former !== undefined && plan !== undefined ? listLines(former, plan) : [];
+    kind === 'changed' && former !== undefined && plan !== undefined ? describeChanges(former, plan) : [];
   return { kind, objectId, name: (plan ?? former)?.planName ?? objectId, changes, notes };
-}
-
-function listLines(from: Plan, to: Plan): Line[] {
-  const { changes, isComplete } = findChanges(from, to);
-  const [lines = []] = describeRevisions(to, [changes]);
-  if (changes.length === 0) return [{ name: onlyOrder }];
-  return isComplete ? lines : [...lines, { name: 'And more' }];
 }
 
 /** Returns the organisation whose plans the caller sees, if the token does not name it. */

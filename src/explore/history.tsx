@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
+import { describeRevisions } from '../plan/describe.ts';
 import type { Plan } from '../plan/types.ts';
 import { client, take, toReason, useLoaded } from './api.ts';
-import { describeRevisions } from './changes.ts';
 import { Changed, Loaded, toTime } from './parts.tsx';
 import { mayHave } from './session.ts';
 

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
+import type { ChangeLine } from '../plan/describe.ts';
 import type { Loading } from './api.ts';
-import type { Line } from './changes.ts';
 import { type Query, toHref } from './location.ts';
 
 /** A link to another state of the page. */
@@ -73,7 +73,7 @@ export const toTime = (at: string): string =>
   new Date(at).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' });
 
 /** Shows what a value was, and what it is. */
-export function Changed({ line: { from, to } }: { readonly line: Line }) {
+export function Changed({ line: { from, to } }: { readonly line: ChangeLine }) {
   return (
     <>
       {from !== undefined && (

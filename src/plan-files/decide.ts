@@ -1,5 +1,5 @@
 import { canonical } from '../json/canonical.ts';
-import { describePlace, describeValue, findChanges } from '../plan/describe.ts';
+import { type ChangeLine, describeRevisions, findChanges, removed } from '../plan/describe.ts';
 import { mergePlans } from '../plan/merge.ts';
 import type { Plan } from '../plan/types.ts';
 import type { StoredPlan } from './layout.ts';
@@ -167,12 +167,8 @@ export async function decide(stated: StatedPlan, stored: StoredPlans, rules: Rul
   const staying = [
     ...conflicts.map(({ path, theirs, mine: file }) => ({ path, from: theirs, to: file })),
     ...others.filter(({ path }) => !conflicts.some((conflict) => `${path}/`.startsWith(`${conflict.path}/`))),
-  ].map(({ path, from, to }) => {
-    const place = describePlace(path, newest.plan, base);
-    return {
-      text: `${place} stays ${describeValue(path, from)}: it was changed after the export, and the file says ${describeValue(path, to)}`,
-    };
-  });
+  ];
+  const [lines = []] = describeRevisions(newest.plan, [staying]);
   const missing = mine.missing.join(', ');
   return {
     ...common,
@@ -182,12 +178,17 @@ export async function decide(stated: StatedPlan, stored: StoredPlans, rules: Rul
     cells: mine.cells,
     remarks: mine.notes ?? [],
     notes: [
-      ...staying,
+      ...lines.map(noteStaying),
       ...(missing === ''
         ? []
         : [{ text: `keeps what the file lacks: ${missing}`, remedy: 'remove-missing' as const }]),
     ],
   };
+}
+
+function noteStaying({ name, from = 'empty', to }: ChangeLine): Note {
+  const file = to === removed ? 'removes it' : `says ${to}`;
+  return { text: `${name} stays ${from}: it was changed after the export, and the file ${file}` };
 }
 
 /**

@@ -41,7 +41,7 @@ test('a table replaces only plans that the same account has changed', async () =
     `=1+1 (${plan}): kept, because developer has changed it.`,
   );
   expect((await dev(['import', file, '--dry-run'])).output).toContain(
-    `changed  ${plan}  =1+1\n  X-ray, copay: $30 → $35\n`,
+    `changed  ${plan}  =1+1\n  X-ray: $30 copay after deductible → $35 copay after deductible\n`,
   );
   expect((await dev(['import', file, '--replace'])).errors).toContain('1 replaced  1 unchanged');
 });

@@ -98,7 +98,7 @@ test('shows in words what a workbook changes, and applies it once', async () => 
   await heading('1 plan would change');
   await page
     .getByRole('listitem')
-    .filter({ hasText: '$20 after the deductible → $25 after the deductible' })
+    .filter({ hasText: '$20 copay after deductible → $25 copay after deductible' })
     .waitFor();
   expect(await readCopay(0)).toBe(20);
   await expectGoodView(page);
@@ -120,7 +120,7 @@ test('a value that was changed back in the same file is changed back', async () 
   await drop(workbook);
   await page
     .getByRole('listitem')
-    .filter({ hasText: '$25 after the deductible → $20 after the deductible' })
+    .filter({ hasText: '$25 copay after deductible → $20 copay after deductible' })
     .waitFor();
   await press('Apply to 1 plan');
   await heading('1 plan saved');

@@ -1,0 +1,14 @@
+// The command's only import from the server: a dry run must refuse exactly the lines that the API refuses.
+import { readLine } from '../../src/handlers/imports/read-line.ts';
+import type { Plan } from '../../src/plan/types.ts';
+import { explain } from './failures.ts';
+import { maxLineBytes } from './sender.ts';
+
+/** Reads a line as the API does. A line that deletes a plan has no `plan`. */
+export function readPlanLine(bytes: Uint8Array | undefined) {
+  const read = readLine(bytes, maxLineBytes);
+  if ('refused' in read) return { problem: explain(read.refused.body) };
+  const { plan: objectId, base, body } = read.document;
+  // `readLine` has checked it.
+  return { objectId, revision: Number(base), plan: body === '' ? undefined : (JSON.parse(body) as Plan) };
+}
