@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import writeExcelFile from 'write-excel-file/node';
-import { convertFiles } from './convert.fixture.ts';
+import { convertFiles, readStated } from './convert.fixture.ts';
 
 const convert = (csv: string | Uint8Array) => convertFiles({ 'plans.csv': csv });
 
@@ -296,4 +296,20 @@ test('reads the amounts, costs, documents and attributes of a plan', async () =>
       benefits: [{ exclusions: 'E', notes: 'N' }],
     },
   ]);
+});
+
+test('a deductible above the out-of-pocket maximum counts only if it is confirmed', async () => {
+  const csv = `${header},outOfPocketLimit\n${visit},900`;
+  expect(await convert(csv)).toEqual({
+    plans: [],
+    said: [expect.stringContaining('row 2, deductible: "1500" is above the out-of-pocket maximum of $900')],
+  });
+  const [stated] = await readStated([new File([csv], 'plans.csv')]);
+  const { plan } = stated.convert(undefined, false, true);
+  expect(stated.convert(plan)).toMatchObject({ plan: { planCostShares: { deductible: 1500 } }, cells: [] });
+});
+
+test('group headings above the header are not taken for it', async () => {
+  const { plans, said } = await convert(`Plan,,,,,,,Benefit,,In-network\n${withRows(visit)}`);
+  expect([plans, said]).toEqual([(await convert(withRows(visit))).plans, []]);
 });

@@ -109,6 +109,10 @@ const ofPlan = {
   validTo: fc.constantFrom('', '2026-12-31'),
   deductible: fc.constantFrom('0', '1500', '1,125.505', 'Not Applicable'),
   familyDeductible: amount,
+  familyDeductiblePerPerson: amount,
+  familyOutOfPocketLimitPerPerson: amount,
+  ehbShare: fc.constantFrom('', '96.31%', '0.975', '1'),
+  offeredTo: fc.constantFrom('', 'Children'),
   'combined deductible': amount,
   'in-network-2 outOfPocketLimit': amount,
   'document sbc': fc.constantFrom('', 'https://www.example.com/a,"b"?c=1'),
@@ -122,6 +126,10 @@ const ofBenefit = {
   'in-network-2 coinsurance': coinsurance,
   covered: fc.constantFrom('yes', 'yes', 'no'),
   limit: fc.constantFrom('', '1 item per 3 years', '35.5 Visit(s) per Year', '60 Days per Benefit Period'),
+  freeVisits: fc.constantFrom('', '3'),
+  maxCopayDays: fc.constantFrom('', '5'),
+  maxCoinsurance: amount,
+  isExcludedFromOutOfPocketLimit: fc.constantFrom('', 'yes', 'no'),
   exclusions: paragraph,
   notes: paragraph,
 };
@@ -208,6 +216,24 @@ test('an export changes nothing of what no table can say', async () => {
     planCostShares: { ...stored.planCostShares, copay: 35 },
     benefits: [{ ...stored.benefits?.[0], copay: 35, text: '$35' }],
   } as Plan);
+});
+
+test('what quotes need survives an export, and a table without its columns', async () => {
+  const [plan] = await makePlans();
+  const { copay: _, text: __, ...benefit } = plan.benefits[0];
+  const stored = {
+    ...plan,
+    ehbShare: 0.9631,
+    offeredTo: 'adults',
+    planCostShares: { ...plan.planCostShares, copay: 0, familyDrugDeductiblePerPerson: 250 },
+    benefits: [{ ...benefit, coinsurance: 0, copayVisits: 3, isExcludedFromOutOfPocketLimit: true }],
+  };
+  const [exported] = await pass([stored], 'plans.csv');
+  const [earlier] = await readRows([
+    ['plan', 'planYear', 'deductible', 'benefit', 'covered'],
+    ['P', '2025', '0', 'X-ray', 'yes'],
+  ]);
+  expect([exported.convert(stored).plan, earlier.convert(stored).plan]).toEqual([stored, stored]);
 });
 
 test('an empty cell clears a stored value, but a price that is only written differently changes nothing', async () => {
