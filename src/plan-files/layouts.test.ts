@@ -16,10 +16,6 @@ test.each([
     '<?xml version="1.0"?><template><planId><cellValue>1</cellValue></planId></template>',
   ],
   ['is XML or a web page', '<!DOCTYPE html><p>Sorry, not found</p>'],
-  [
-    'is a landscape file',
-    'State Code,County Name,Plan ID (Standard Component),Premium Adult Individual Age 21\n',
-  ],
   ['has one column for each service', 'Plan,Deductible,PCP,Specialist,Emergency Room\nP,500,$20,$40,$300'],
 ])('one sentence names a file that %s, and no other file', async (kind, text) => {
   const sentence = new RegExp(`^other\\.txt ${kind}[^.]*, which Planbase does not read: [^.]+\\.$`);

@@ -25,11 +25,8 @@ const isSerff = (text: string): boolean =>
 /** Completes "plans.csv …" with what the table is and what to use instead; undefined if it is none of these layouts. */
 export function explainUnreadLayout(table: Table): string | undefined {
   const rows = table.beginning.map((cells) => cells.map(textOf));
-  const texts = rows.flat();
-  if (texts.some(isSerff))
+  if (rows.flat().some(isSerff))
     return 'is a SERFF template, which Planbase does not read: import the CMS Public Use Files (PUFs) or a simple table instead.';
-  if (texts.some((text) => squash(text) === 'premiumadultindividualage21'))
-    return 'is a landscape file without FIPS county codes, which Planbase does not read: import the CMS Public Use Files (PUFs) instead.';
   if (rows.some(hasServiceColumns) && !readHeader(table)?.names.includes('benefit'))
     return 'has one column for each service, which Planbase does not read: use a simple table, with one row for each service of a plan.';
   return undefined;

@@ -1,9 +1,9 @@
 /** Reads rows of the Benefits and Cost Sharing file. */
-import { type Price, readPrice } from '../../plan/cost-sharing.ts';
+import type { Price } from '../../plan/cost-sharing.ts';
 import { type BenefitDraft, present } from '../../plan/make.ts';
 import { assignCodes } from '../../plan/service-codes.ts';
-import { readCovered, readLimit, readText, readYesNo, saysNothing } from '../sheets/cells.ts';
-import type { Row, UnreadableCell } from '../sheets/row.ts';
+import { type Limit, readCovered, readLimit, readText, readYesNo, saysNothing } from '../sheets/cells.ts';
+import type { Parse, Row, UnreadableCell } from '../sheets/row.ts';
 import { readName } from './values.ts';
 
 /** Returns the columns with the price of a benefit in a network tier. */
@@ -82,19 +82,14 @@ function readTerms(row: Row): Partial<BenefitDraft> {
 }
 
 function readTierPrice(row: Row, columns: typeof firstTier): Price | undefined {
-  const price = readPrice(
-    row.text(columns.copay),
-    row.text(columns.coinsurance),
-    (cell) => row.unreadable(columns[cell]),
-    (cell) => row.notation(columns[cell]),
-  );
+  const price = row.price(columns);
   const isAfter = price?.deductibleApplies === 'no' && row.read(columns.isAfter, readYesNo);
   return isAfter ? { ...price, deductibleApplies: 'first' } : price;
 }
 
 function readQuantity(row: Row): BenefitDraft['limit'] {
   const unit = row.text('LimitUnit');
-  const parse = (quantity: string) => readLimit(quantity, unit, row.notation('LimitQty'));
+  const parse: Parse<Limit> = (quantity, notation) => readLimit(quantity, unit, notation);
   return saysNothing(unit) ? row.read('LimitQty', parse) : row.require('LimitQty', parse, 'limit');
 }
 

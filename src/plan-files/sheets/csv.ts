@@ -1,4 +1,4 @@
-import { CsvError, type Options, parse } from 'csv-parse';
+import { CsvError, type Options, type Parser, parse } from 'csv-parse';
 import { ExplainedError } from '../../lib/explained-error.ts';
 import { type Chunks, requireUtf8, toUtf8 } from './decode.ts';
 import type { Cell } from './row.ts';
@@ -30,6 +30,7 @@ export async function* parseCsv(
   try {
     for await (const text of requireUtf8(toUtf8(source))) {
       await Promise.race([write(text), ended]);
+      expectLength(parser, records.at(-1)?.length);
       yield records;
       records = [];
     }
@@ -45,7 +46,17 @@ export async function* parseCsv(
   }
 }
 
+/**
+ * csv-parse builds and discards an error for each record that is not as long as the first, which triples its time. That
+ * is every record below a title, and in CMS files whose rows end with a comma. It has no option for this.
+ */
+function expectLength(parser: Parser, length: number | undefined): void {
+  if (length !== undefined) Object.assign(Reflect.get(parser, 'state'), { expectedRecordLength: length });
+}
+
 function toCell(text: string): Cell {
+  // Millions of cells need neither pattern.
+  if (text[0] !== "'" && !text.includes('#')) return text;
   if (/^#(?:N\/A|REF!|VALUE!|DIV\/0!|NAME\?|NUM!|NULL!|SPILL!|CALC!)$/.test(text.trim()))
     return { kind: 'fault', text };
   return isProtected(text) ? text.slice(1) : text;
@@ -55,7 +66,7 @@ function toCell(text: string): Cell {
  * Whether the import removes the first character. A spreadsheet would run a text that begins with one of these, or keep
  * the apostrophe of `'=` for itself.
  */
-export const isProtected = (cell: string): boolean => /^'+[=+\-@\t\r]/.test(cell);
+const isProtected = (cell: string): boolean => /^'+[=+\-@\t\r]/.test(cell);
 
 /** Writes a row so that a spreadsheet takes every text as text. */
 export function toCsv(cells: readonly string[]): string {

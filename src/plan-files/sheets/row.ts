@@ -1,4 +1,5 @@
 /** The one way to read a cell. It has a value, is blank, is a placeholder, or is named as unreadable. */
+import { type Price, readPrice } from '../../plan/cost-sharing.ts';
 import { saysNothing } from './cells.ts';
 import { american, exact, type Notation } from './notation.ts';
 
@@ -84,19 +85,21 @@ export class Row {
     return this.#rows.some(({ columns }) => columns.has(column));
   }
 
-  /** Returns the trimmed text of a cell; empty if there is none. */
+  /** Returns the trimmed text of a cell, to compare or quote it; empty if there is none. Reports a fault. */
   text(column: string): string {
-    return textOf(this.#find(column)?.cell);
+    const cell = this.#find(column)?.cell;
+    if (isFault(cell)) this.unreadable(column);
+    return textOf(cell);
   }
 
-  notation(column: string): Notation {
+  #notation(column: string): Notation {
     const found = this.#find(column);
     return typeof found?.cell === 'object' ? exact : (found?.row.notation ?? american);
   }
 
   /** Whether a cell is blank, or its column is missing. */
   isBlank(column: string): boolean {
-    return this.text(column) === '';
+    return textOf(this.#find(column)?.cell) === '';
   }
 
   /** Reads a cell, and reports it if it is unreadable. */
@@ -104,10 +107,9 @@ export class Row {
     const cell = this.#find(column)?.cell;
     const text = textOf(cell);
     if (text === '') return { kind: 'blank' };
-    const isFault = typeof cell === 'object' && cell.kind === 'fault';
-    const value = isFault ? undefined : parse(text, this.notation(column));
+    const value = isFault(cell) ? undefined : parse(text, this.#notation(column));
     if (value !== undefined) return { kind: 'value', value };
-    if (!isFault && saysNothing(text)) return { kind: 'placeholder' };
+    if (!isFault(cell) && saysNothing(text)) return { kind: 'placeholder' };
     this.unreadable(column);
     return { kind: 'unreadable' };
   }
@@ -127,6 +129,20 @@ export class Row {
     if (value === undefined)
       this.unreadable(column, this.has(column) ? undefined : `is missing: a new ${what} needs this column`);
     return value;
+  }
+
+  /** Reads the two cells of a price. If one is unreadable, the price has only their text. */
+  price(columns: { readonly copay: string; readonly coinsurance: string }): Price | undefined {
+    const price = readPrice(
+      this.text(columns.copay),
+      this.text(columns.coinsurance),
+      (cell) => this.unreadable(columns[cell]),
+      (cell) => this.#notation(columns[cell]),
+    );
+    // A fault may look like a price: -5 in a format that shows 5.00.
+    const hasFault =
+      isFault(this.#find(columns.copay)?.cell) || isFault(this.#find(columns.coinsurance)?.cell);
+    return hasFault && price?.text !== undefined ? { text: price.text } : price;
   }
 
   /** Reports a cell, unless it was reported before. */
@@ -177,6 +193,8 @@ export class Row {
     this.#report({ ...row.place, column, value: textOf(cell), problem, ...(isIgnored && { isIgnored }) });
   }
 }
+
+const isFault = (cell: Cell | undefined): boolean => typeof cell === 'object' && cell.kind === 'fault';
 
 const cellOf = ({ cells, columns }: TableRow, column: string): Cell => cells[columns.get(column) ?? -1] ?? '';
 

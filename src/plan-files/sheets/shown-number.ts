@@ -44,7 +44,10 @@ const number = (text: string): Cell => ({ kind: 'number', text });
 const fault = (text: string): Cell => ({ kind: 'fault', text });
 
 /** Without the noise of binary fractions, which spreadsheets do not show either. */
-const write = (value: number): string => String(Number(value.toPrecision(15)));
+function write(value: number): string {
+  const text = String(value);
+  return text.length <= 15 ? text : String(Number(value.toPrecision(15)));
+}
 
 /** Whether a number is one with more decimals, or the same. */
 function isRounded(value: number, digits: string): boolean {

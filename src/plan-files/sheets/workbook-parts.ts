@@ -16,7 +16,7 @@ export interface Workbook {
 }
 
 /** Unlike the sheets, these parts are held in memory. */
-const maxStringsMiB = 64;
+const maxStringsMiB = 32;
 const maxOtherMiB = 16;
 const maxSheets = 1_000;
 

@@ -1,7 +1,7 @@
+import { type Price, writePrice } from '../../plan/cost-sharing.ts';
 import { present } from '../../plan/make.ts';
 import type { Plan } from '../../plan/types.ts';
 import { writeLimit, writeNumber } from '../sheets/cells.ts';
-import { type Price, writePrice } from '../sheets/price.ts';
 import type { TableRow } from '../sheets/row.ts';
 import { amounts, amountsPerPerson, counts, knownColumns, toTierColumn } from './columns.ts';
 

@@ -1,4 +1,5 @@
 import { equal, type JsonObject } from '../../json/value.ts';
+import { notCovered, type Price } from '../../plan/cost-sharing.ts';
 import { type Amounts, type BenefitDraft, careCosts, collect, makePlan, present } from '../../plan/make.ts';
 import { assignCodes } from '../../plan/service-codes.ts';
 import { toState } from '../../plan/states.ts';
@@ -16,7 +17,6 @@ import {
   readYesNo,
   saysNothing,
 } from '../sheets/cells.ts';
-import { notCovered, type Price, readPrice } from '../sheets/price.ts';
 import { Row, type TableRow, textOf, type UnreadableCell } from '../sheets/row.ts';
 import { amounts, amountsPerPerson, counts, isOfPlan, sortColumns, texts, toTierColumn } from './columns.ts';
 
@@ -199,19 +199,15 @@ function readBenefit(row: Row, former: Row, code: string, tiers: readonly string
 }
 
 function readTier(row: Row, former: Row, toColumn: (member: string) => string): Price | undefined {
-  const columns = [toColumn('copay'), toColumn('coinsurance')];
-  const read = (each: Row) =>
-    readPrice(
-      each.text(toColumn('copay')),
-      each.text(toColumn('coinsurance')),
-      (cell) => each.unreadable(toColumn(cell)),
-      (cell) => each.notation(toColumn(cell)),
-    );
-  const before = read(former);
+  const columns = { copay: toColumn('copay'), coinsurance: toColumn('coinsurance') };
+  const before = former.price(columns);
   // A stored text may be unreadable, too.
-  if (before !== undefined && columns.every((column) => row.text(column) === former.text(column)))
+  if (
+    before !== undefined &&
+    Object.values(columns).every((column) => row.text(column) === former.text(column))
+  )
     return before;
-  const price = read(row);
+  const price = row.price(columns);
   // A spreadsheet writes `$30.00` as `30`.
   const hasValue = price?.copay !== undefined || price?.coinsurance !== undefined;
   const isSame = () => equal({ ...price, text: '' } as JsonObject, { ...before, text: '' } as JsonObject);

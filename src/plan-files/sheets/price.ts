@@ -1,1 +1,0 @@
-export { notCovered, type Price, readPrice, writePrice } from '../../plan/cost-sharing.ts';
