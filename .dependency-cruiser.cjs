@@ -17,7 +17,7 @@ const never = (name, from, to) => ({
 });
 
 /** Files that are still part of a circle of types. This list may only shrink. */
-const inTypeCircles = ['src/es/lists/plan-filter.ts', 'src/plan-files/sheets/workbook.ts'];
+const inTypeCircles = ['src/es/lists/plan-filter.ts'];
 
 module.exports = {
   forbidden: [

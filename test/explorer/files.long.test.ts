@@ -117,7 +117,7 @@ test('shows in words what a workbook changes, and applies it once', async () => 
 });
 
 test('a value that was changed back in the same file is changed back', async () => {
-  await drop(workbook);
+  await drop(zipSync({ 'plans.xlsx': workbook }), 'plans.zip');
   await page
     .getByRole('listitem')
     .filter({ hasText: '$25 copay after deductible → $20 copay after deductible' })

@@ -16,7 +16,6 @@ export interface Table {
   readonly beginning: Rows;
   /** Yields all rows from the first, including blank ones. */
   batches(): AsyncIterable<Rows> | Iterable<Rows>;
-  rows(): AsyncIterable<readonly Cell[]> | Iterable<readonly Cell[]>;
 }
 
 /** A title and blank rows may stand above the header. */
@@ -151,8 +150,5 @@ export async function toTable(
     beginning.push(...rows.slice(0, maxRowsAboveHeader + 1 - beginning.length));
     if (beginning.length > maxRowsAboveHeader) break;
   }
-  async function* rows() {
-    for await (const batch of batches()) yield* batch;
-  }
-  return { file, sheet, beginning, batches, rows };
+  return { file, sheet, beginning, batches };
 }

@@ -38,7 +38,7 @@ async function pass(plans: readonly Plan[], name: string): Promise<StatedPlan[]>
   expect(found.flatMap((plan) => table.add(plan) ?? [])).toEqual([]);
   const written = await write(table, name, found);
   const [file] = (await openTables(written[0])) ?? [];
-  const [header = [], ...rows] = await Array.fromAsync(file?.rows() ?? []);
+  const [header = [], ...rows] = (await Array.fromAsync(file?.batches() ?? [])).flat();
   return await readRows([
     header,
     ...rows.toSorted((a, b) => (Bun.hash(String(a)) < Bun.hash(String(b)) ? -1 : 1)),
