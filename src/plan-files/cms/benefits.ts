@@ -83,6 +83,11 @@ function readTerms(row: Row): Partial<BenefitDraft> {
 
 function readTierPrice(row: Row, columns: typeof firstTier): Price | undefined {
   const price = row.price(columns);
+  // CMS has a column for each kind of price, so a percentage alone in this one has slipped there.
+  if (price?.text !== undefined && /^[^$]*%/.test(row.text(columns.copay))) {
+    row.unreadable(columns.copay);
+    return { text: price.text };
+  }
   const isAfter = price?.deductibleApplies === 'no' && row.read(columns.isAfter, readYesNo);
   return isAfter ? { ...price, deductibleApplies: 'first' } : price;
 }
