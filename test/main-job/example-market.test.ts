@@ -1,7 +1,6 @@
 import { afterAll, expect, test } from 'bun:test';
 import { exampleQuote, removeExamples, writeExampleMarket, writeExamples } from '../../cli/examples.ts';
 import type { Quote } from '../../src/plan/types.ts';
-import { untilAtRest } from '../support/pipeline.ts';
 import { api, call, instance, token } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
 
@@ -24,8 +23,6 @@ const real = {
 
 await writeExamples(target, new AbortController().signal);
 await writeExampleMarket(target, new AbortController().signal);
-// An Elasticsearch that has just started may take longer than a request waits.
-await untilAtRest(120_000);
 afterAll(async () => {
   await removeExamples(target);
   for (const id of [changedId, real.objectId])
