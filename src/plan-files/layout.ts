@@ -33,6 +33,8 @@ export interface ReadOptions {
   readonly stored?: AsyncIterable<StoredPlan> | Iterable<StoredPlan> | undefined;
   /** Returns a stored plan, by default at its newest revision. Undefined if stored plans may not change. */
   readonly readPlan?: ((objectId: string, revision?: number) => Promise<Plan | undefined>) | undefined;
+  /** Returns a plan as the import would store it; undefined if it would keep the stored one because of a fault. */
+  readonly preview?: ((plan: StatedPlan) => Promise<Plan | undefined>) | undefined;
 }
 
 export type Item = { readonly kind: 'plan'; readonly plan: StatedPlan } | Finding | MarketFact;

@@ -46,6 +46,7 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
     needsPlan,
     stored: changeable?.list?.(),
     readPlan: changeable && ((objectId, revision) => changeable.revisions.readPlan(objectId, revision)),
+    preview: async (plan) => (await decidePlan(plan, options)).plan,
   });
   const declarations = new Declarations(scope);
   const withdrawn = new Set<MarketName>();
@@ -111,20 +112,24 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
 const isFact = (item: Step | MarketFact): item is MarketFact =>
   item.kind === 'listing' || item.kind === 'zip-counties' || item.kind === 'renewals';
 
+function decidePlan(plan: StatedPlan, { stored, rules, isConfirmed }: StepOptions): Promise<Decision> {
+  const stated: StatedPlan = {
+    ...plan,
+    convert: (former, removesMissing) => plan.convert(former, removesMissing, isConfirmed),
+  };
+  return stored === undefined || rules === undefined
+    ? decideNew(stated, stored)
+    : decide(stated, stored, rules);
+}
+
 /** Replaces each plan with the decision about it, and keeps the order. */
 async function* decideAll(
   items: AsyncIterable<Item>,
-  { stored, rules, isConfirmed }: StepOptions,
+  options: StepOptions,
 ): AsyncGenerator<Step | MarketFact> {
   const toStep = async (item: Item): Promise<Step | MarketFact> => {
     if (item.kind !== 'plan') return item;
-    const stated: StatedPlan = {
-      ...item.plan,
-      convert: (former, removesMissing) => item.plan.convert(former, removesMissing, isConfirmed),
-    };
-    const isOnlyNew = stored === undefined || rules === undefined;
-    const decision = isOnlyNew ? await decideNew(stated, stored) : await decide(stated, stored, rules);
-    return { kind: 'decision', decision };
+    return { kind: 'decision', decision: await decidePlan(item.plan, options) };
   };
   let group: Item[] = [];
   for await (const item of items) {

@@ -1,12 +1,11 @@
-import { toObjectId } from '../../plan/id.ts';
 import type { Item, Layout, ReadOptions } from '../layout.ts';
 import { textOf } from '../sheets/row.ts';
 import type { Table } from '../sheets/table.ts';
-import { statePlan, stateRatesOnly, withRates } from '../stated-plan.ts';
+import { statePlan, withRates } from '../stated-plan.ts';
 import { readHeader } from './columns.ts';
 import { groupRows } from './group-rows.ts';
 import { findRateHeader, readRateTables, toPlanKey } from './premium-table.ts';
-import { shareRates } from './variant-rates.ts';
+import { shareRates, stateTableRates } from './variant-rates.ts';
 
 /** Planbase's own tables: one row for each benefit, or for each rating area. */
 export const simpleTables: Layout = {
@@ -37,11 +36,8 @@ async function* readSimpleTables(tables: readonly Table[], options: ReadOptions)
     yield { kind: 'plan', plan: found === undefined ? plan : withRates(plan, found.change) };
   }
   yield* findings;
-  for (const { id, planYear, revision, change, isOptional } of rates.values()) {
-    if (isOptional) continue;
-    const objectId = toObjectId(org, id, planYear);
-    yield { kind: 'plan', plan: stateRatesOnly({ id, planYear, objectId, revision }, change) };
-  }
+  for (const each of rates.values())
+    if (!each.isOptional) yield { kind: 'plan', plan: stateTableRates(each, org) };
   for (const id of unrated)
     yield { kind: 'gap', text: `Plan ${id} has no rates: add its rows to the rate table.` };
 }

@@ -21,9 +21,13 @@ const { plans: stored, said } = await convertFiles({
 /** Returns the resulting rate of each plan, in the order of the import, and what is said about them. */
 async function change(...rates) {
   const readPlan = async (objectId) => stored.find((plan) => plan.objectId === objectId);
+  const preview = async (stated) => {
+    const { plan, cells } = stated.convert(await readPlan(stated.objectId));
+    return cells.length === 0 ? plan : undefined;
+  };
   const files = await openFiles([new File([toRateTable(rates)], 'rates.csv')]);
   const result = { rates: [], said: [] };
-  for await (const { plan: stated } of files.read({ org: 'example.com', readPlan })) {
+  for await (const { plan: stated } of files.read({ org: 'example.com', readPlan, preview })) {
     const { plan, cells, notes } = stated.convert(await readPlan(stated.objectId));
     result.rates.push(`${stated.id} ${plan.premiums[0].prices[0]}`);
     result.said.push(...cells.map(describe), ...notes);
@@ -41,9 +45,9 @@ test('stored variants follow variant 01, unless their rows say something new', a
     said: ['gets the rates of its variant S-01', 'gets the rates of its variant S-01'],
   };
   expect(await change(['01', 420])).toEqual(followed);
-  expect(await change(['01', 420], ['04', 400], ['06', 420])).toEqual(followed);
+  expect(await change(['01', 420], ['04', 400])).toEqual(followed);
   expect(await change(['01', 420], ['04', 430])).toEqual({
-    rates: ['S-04 400', 'S-06 400', 'S-01 400'],
+    rates: ['S-04 400', 'S-01 400'],
     said: [
       expect.stringContaining('row 3, plan: "S-04" has other rates than S-01 in row 2'),
       expect.stringContaining('row 2, plan: "S-01" has other rates than S-04 in row 3'),
@@ -51,7 +55,8 @@ test('stored variants follow variant 01, unless their rows say something new', a
   });
 });
 
-test('variants follow neither an unchanged nor an implausible rate', async () => {
+test('nothing changes with an unchanged or implausible rate, or for one variant alone', async () => {
   expect(await change(['01', 400])).toEqual({ rates: ['S-01 400'], said: [] });
-  expect((await change(['01', 4200])).rates).toEqual(['S-04 400', 'S-06 400', 'S-01 400']);
+  expect((await change(['01', 4200])).rates).toEqual(['S-01 400']);
+  expect((await change(['01', 400], ['04', 430])).rates).toEqual(['S-04 400', 'S-01 400']);
 });
