@@ -26,7 +26,7 @@ export const exportPlans = defineCommand(
       out: { value: 'FILE', text: 'The file: .xlsx, .csv or .ndjson.' },
       state: { value: 'STATE', text: 'Only plans of this state, such as TX.' },
       year: { value: 'YEAR', text: 'Only plans of this year.' },
-      org: { value: 'ORG', text: 'Only plans of this organisation.' },
+      org: { value: 'ORG', text: 'Only plans of this organization.' },
       ...apiOptions,
     },
     exitCodes: '1 if a plan was left out, 130 if interrupted.',
@@ -41,7 +41,7 @@ export const exportPlans = defineCommand(
     if (values.state !== undefined && state === undefined)
       throw new CliError(`There is no state "${values.state}". Give its code or name, such as TX or Texas.`);
     if (values.year !== undefined && !/^\d{4}$/.test(values.year))
-      throw new CliError(`"${values.year}" is no year. Give one such as 2026.`);
+      throw new CliError(`"${values.year}" is not a year. Give one such as 2026.`);
     const out = userPath(values.out);
     const premiumsFile = out.replace(/csv$/, 'premiums.csv');
     const table = kind === 'ndjson' ? undefined : new PlanTable();
@@ -76,7 +76,7 @@ export const exportPlans = defineCommand(
     }).finally(() => bar.end());
     console.error(`${written} plans exported to ${out}.`);
     if (kind === 'csv' && table?.hasPremiums)
-      console.error(`What they cost a month is in ${premiumsFile}. Import both in one command.`);
+      console.error(`Their rates are in ${premiumsFile}. Import both in one command.`);
     if (left > 0) console.error(`${left} plans are left out. An .ndjson file can hold them.`);
     return left > 0 ? 1 : 0;
   },
