@@ -8,6 +8,7 @@ const maxShown = 10;
 export class UnreadableCells {
   readonly path: string;
   count = 0;
+  #hasImplausible = false;
   /** What the last import has listed: its rows may have moved since. */
   readonly #known: ReadonlySet<string>;
   readonly #new: UnreadableCell[] = [];
@@ -23,6 +24,7 @@ export class UnreadableCells {
 
   add(cell: UnreadableCell): void {
     this.count++;
+    this.#hasImplausible ||= cell.isImplausible === true;
     const shown = this.#known.has(toKey(cell)) ? this.#old : this.#new;
     if (shown.length < maxShown) shown.push(cell);
     appendFileSync(this.path, `${JSON.stringify(cell)}\n`);
@@ -32,7 +34,9 @@ export class UnreadableCells {
   describe(): readonly string[] {
     if (this.count === 0) return [];
     const shown = [...this.#new, ...this.#old].slice(0, maxShown).map(describe);
-    return [...shown, `${this.count} cells could not be used. See ${this.path}.`];
+    shown.push(`${this.count} cells could not be used. See ${this.path}.`);
+    if (this.#hasImplausible) shown.push('If the implausible values are correct, add --confirm-values.');
+    return shown;
   }
 }
 

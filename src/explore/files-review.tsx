@@ -31,6 +31,11 @@ export function Review({ checked, state }: { readonly checked: Checked; readonly
               <ul>
                 <Long of={cells}>{(cell, at) => <li key={at}>{cell}</li>}</Long>
               </ul>
+              {checked.hasImplausible && (
+                <CheckAgain state={state} with={{ isConfirmed: true }}>
+                  The implausible values are correct
+                </CheckAgain>
+              )}
             </section>
           )}
           {gaps.length > 0 && (
@@ -107,7 +112,6 @@ function PlanChanges({ plan: { objectId, name, kind, changes } }: { readonly pla
 /** What is not as the file says. People may decide otherwise, and then see again what would change. */
 function Noted({ plans, state }: { readonly plans: readonly CheckedPlan[]; readonly state: FilesState }) {
   const remedies = new Set(plans.flatMap(({ notes }) => notes.map(({ remedy }) => remedy)));
-  const canChange = state.doing === undefined && state.saved === undefined;
   return (
     <section class="card part side" aria-labelledby="kept">
       <h2 id="kept">Not as the file says</h2>
@@ -120,15 +124,15 @@ function Noted({ plans, state }: { readonly plans: readonly CheckedPlan[]; reado
           )}
         </Long>
       </ul>
-      {canChange && remedies.has('overwrite') && (
-        <button type="button" onClick={() => check(state.files, { ...state.rules, overwrites: true })}>
+      {remedies.has('overwrite') && (
+        <CheckAgain state={state} with={{ overwrites: true }}>
           Add my changes to theirs
-        </button>
+        </CheckAgain>
       )}
-      {canChange && remedies.has('remove-missing') && (
-        <button type="button" onClick={() => check(state.files, { ...state.rules, removesMissing: true })}>
+      {remedies.has('remove-missing') && (
+        <CheckAgain state={state} with={{ removesMissing: true }}>
           Remove what the file lacks
-        </button>
+        </CheckAgain>
       )}
     </section>
   );
@@ -136,19 +140,33 @@ function Noted({ plans, state }: { readonly plans: readonly CheckedPlan[]; reado
 
 /** What is declared along with the plans. A tax credit is only right if the market is whole. */
 function Markets({ checked, state }: { readonly checked: Checked; readonly state: FilesState }) {
-  const canChange = state.doing === undefined && state.saved === undefined;
   return (
     <section class="card part side" aria-labelledby="markets">
       <h2 id="markets">Used for quotes</h2>
       <ul>
         <Long of={checked.declarations}>{(text) => <li key={text}>{text}.</li>}</Long>
       </ul>
-      {canChange && checked.declaresWholeMarket && (
-        <button type="button" onClick={() => check(state.files, { ...state.rules, isExtract: true })}>
+      {checked.declaresWholeMarket && (
+        <CheckAgain state={state} with={{ isExtract: true }}>
           These files are only part of the market
-        </button>
+        </CheckAgain>
       )}
     </section>
+  );
+}
+
+/** A button that shows what the files would change by other rules, as long as nothing is saved. */
+function CheckAgain(given: {
+  readonly state: FilesState;
+  readonly with: Partial<FilesState['rules']>;
+  readonly children: ComponentChildren;
+}) {
+  const { files, rules, doing, saved } = given.state;
+  if (doing !== undefined || saved !== undefined) return null;
+  return (
+    <button type="button" onClick={() => check(files, { ...rules, ...given.with })}>
+      {given.children}
+    </button>
   );
 }
 

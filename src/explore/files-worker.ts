@@ -8,6 +8,7 @@ import { type ChangeLine, describeChanges } from '../plan/describe.ts';
 import { type Decision, isWritten, type Note } from '../plan-files/decide.ts';
 import { type Declaration, describeDeclaration } from '../plan-files/declarations.ts';
 import { openFiles } from '../plan-files/layouts.ts';
+import type { UnreadableCell } from '../plan-files/sheets/row.ts';
 import { describe } from '../plan-files/sheets/unreadable.ts';
 import { readSteps } from '../plan-files/steps.ts';
 import { type PlanAtRevision, PlanTable } from '../plan-files/table/plan-table.ts';
@@ -51,6 +52,8 @@ export interface Checked {
   readonly writes: number;
   readonly unchanged: number;
   readonly cells: readonly string[];
+  /** Whether some of the cells would be used if they were confirmed. */
+  readonly hasImplausible: boolean;
   /** What is missing from the result. */
   readonly gaps: readonly string[];
   readonly notes: readonly string[];
@@ -97,18 +100,18 @@ async function check(api: FilesApi, given: Parameters<Tasks['check']>[0]): Promi
   });
   const writes = new Writes();
   const plans: CheckedPlan[] = [];
-  const cells: string[] = [];
+  const cells: UnreadableCell[] = [];
   const texts = { gap: new Set<string>(), note: new Set<string>() };
   const markets = { withdrawal: [] as Declaration[], declaration: [] as Declaration[] };
   let count = 0;
   for await (const step of steps) {
-    if (step.kind === 'cell') cells.push(describe(step.cell));
+    if (step.kind === 'cell') cells.push(step.cell);
     else if (step.kind === 'gap' || step.kind === 'note') texts[step.kind].add(step.text);
     else if (step.kind !== 'decision') markets[step.kind].push(step.declaration);
     else {
       const { decision } = step;
       const { objectId, label, plan, revision = 0, former } = decision;
-      cells.push(...decision.cells.map(describe));
+      cells.push(...decision.cells);
       if (isWritten(decision)) writes.add({ objectId, label, revision, plan, former });
       if (decision.kind !== 'unchanged' || decision.notes.length > 0) plans.push(toChecked(decision));
       onProgress(++count);
@@ -121,7 +124,8 @@ async function check(api: FilesApi, given: Parameters<Tasks['check']>[0]): Promi
     plans,
     writes: writes.count,
     unchanged: count - plans.filter(({ kind }) => kind !== 'unchanged').length,
-    cells,
+    cells: cells.map(describe),
+    hasImplausible: cells.some(({ isImplausible }) => isImplausible),
     gaps: [...texts.gap],
     notes: [...texts.note],
     declarations: apply.after.map(describeDeclaration),
@@ -135,12 +139,12 @@ function toChecked({ kind, objectId, plan, former, notes }: Decision): CheckedPl
   return { kind, objectId, name: (plan ?? former)?.planName ?? objectId, changes, notes };
 }
 
-/** Returns the organisation whose plans the caller sees, if the token does not name it. */
+/** Returns the organization whose plans the caller sees, if the token does not name it. */
 async function findOrg(api: FilesApi): Promise<string> {
   const page = await api.get<components['schemas']['PlanPage']>('/v1/plans?limit=1');
   const [plan] = page?.items ?? [];
   if (plan === undefined)
-    throw new ExplainedError('Your account does not say to which organisation plans belong.');
+    throw new ExplainedError('Your account does not say to which organization plans belong.');
   return plan._org;
 }
 

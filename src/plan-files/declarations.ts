@@ -44,12 +44,15 @@ export function describeDeclaration({ market, body }: Declaration): string {
 export const count = (number: number, one: string, many = `${one}s`): string =>
   `${number.toLocaleString('en-US')} ${number === 1 ? one : many}`;
 
-export const listCounties = ({ premiums = [] }: Plan): string[] =>
-  [...new Set(premiums.flatMap(({ counties = [] }) => counties))].sort();
+/** Returns the counties in which a plan has premiums, in the whole county or a part of it. */
+export function listCounties({ premiums = [] }: Plan): string[] {
+  const all = premiums.flatMap(({ counties = [], zipCodes = {} }) => [...counties, ...Object.keys(zipCodes)]);
+  return [...new Set(all)].sort();
+}
 
 interface BenchmarkPlan {
   readonly kind: 'silver' | 'dental';
-  /** Empty if they are unknown. The plan is then expected in the whole state. */
+  /** Empty for the whole state, and if they are unknown. */
   readonly counties: readonly string[];
 }
 
@@ -86,8 +89,7 @@ export class Declarations {
     }
     for (const { objectId, benchmark: kind, counties = [] } of fact.plans) {
       if (kind === undefined) continue;
-      // Stays if the plan cannot be read, so that quotes notice that it is missing.
-      if (!market.benchmarkPlans.has(objectId)) market.benchmarkPlans.set(objectId, { kind, counties });
+      market.benchmarkPlans.set(objectId, { kind, counties });
       // Files without silver plans say nothing about the benchmark.
       if (this.#scope === 'listed' && kind === 'silver') market.isWhole = true;
     }
@@ -100,8 +102,12 @@ export class Declarations {
     const market = this.#open(name);
     const kind = findKind(plan);
     if (!countsTowardBenchmark(kind)) return undefined;
-    const counties = listCounties(plan);
-    market.benchmarkPlans.set(plan.objectId, { kind: kind.isDental ? 'dental' : 'silver', counties });
+    // A listing knows better: with its service area, quotes notice where the plan lacks rates.
+    if (!market.benchmarkPlans.has(plan.objectId))
+      market.benchmarkPlans.set(plan.objectId, {
+        kind: kind.isDental ? 'dental' : 'silver',
+        counties: listCounties(plan),
+      });
     if (this.#scope === 'whole') market.isWhole = true;
     return market.isWhole ? market.name : undefined;
   }
