@@ -11,7 +11,10 @@ export class Declarer {
   readonly #bar: ProgressBar;
   /** The names of the markets that are not declared again yet, by path. */
   readonly #withdrawn = new Map<string, string>();
+  readonly #pending: Declaration[] = [];
   #isSupported = true;
+  /** The `Change-Token` of the last declaration. */
+  token: string | undefined;
 
   constructor(api: Api, signal: AbortSignal, bar: ProgressBar) {
     this.#api = api;
@@ -25,8 +28,13 @@ export class Declarer {
       this.#withdrawn.set(toMarketPath(market), `${market.state} ${market.planYear}`);
   }
 
-  async declare(declarations: readonly Declaration[]): Promise<void> {
-    for (const declaration of declarations) {
+  /** Keeps a declaration until all plans are written. */
+  add(declaration: Declaration): void {
+    this.#pending.push(declaration);
+  }
+
+  async declareAll(): Promise<void> {
+    for (const declaration of this.#pending) {
       if (!(await this.#send(declaration))) return;
       this.#bar.say(`Declared for ${describeDeclaration(declaration)}.`);
       if (declaration.body.benchmarkPlans !== undefined)
@@ -44,7 +52,10 @@ export class Declarer {
   async #send({ market, body }: Declaration): Promise<boolean> {
     if (!this.#isSupported) return false;
     const response = await patch(this.#api, toMarketPath(market), body, this.#signal);
-    if (response.ok) return true;
+    if (response.ok) {
+      this.token = response.headers.get('change-token') ?? undefined;
+      return true;
+    }
     if (response.status !== 404) {
       const reason = await readReason(response);
       throw new CliError(`The market ${market.state} ${market.planYear} could not be declared: ${reason}`);

@@ -1,6 +1,5 @@
 import { CliError } from '../../local/cli-error.ts';
 import { unlessAborted } from '../../local/interrupt.ts';
-import { exitCodes } from '../../src/commands/command.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
 import { type Declaration, Declarations, toWithdrawal } from '../../src/plan-files/declarations.ts';
@@ -34,10 +33,11 @@ async function send(paths: readonly string[], options: ImportOptions): Promise<n
   const bar = new ProgressBar();
   const declarer = new Declarer(options.api, options.signal, bar);
   try {
-    for (const { market } of declarations) await declarer.withdraw(toWithdrawal(market));
-    const code = await transfer(paths, options, bar);
-    if (code !== exitCodes.interrupted) await declarer.declare(declarations);
-    return code;
+    for (const declaration of declarations) {
+      await declarer.withdraw(toWithdrawal(declaration.market));
+      declarer.add(declaration);
+    }
+    return await transfer(paths, options, bar, declarer);
   } finally {
     declarer.warnIfWithdrawn();
     bar.end();

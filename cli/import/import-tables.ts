@@ -1,11 +1,9 @@
 import { CliError } from '../../local/cli-error.ts';
 import { unlessAborted } from '../../local/interrupt.ts';
 import { readClaim } from '../../local/token.ts';
-import { exitCodes } from '../../src/commands/command.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
 import type { Decision, Rules } from '../../src/plan-files/decide.ts';
-import type { Declaration } from '../../src/plan-files/declarations.ts';
 import type { PlanFiles } from '../../src/plan-files/layouts.ts';
 import { readSteps, type Step, type StepOptions } from '../../src/plan-files/steps.ts';
 import { Declarer } from './declarer.ts';
@@ -67,18 +65,15 @@ async function send(
   bar: ProgressBar,
 ): Promise<number> {
   const declarer = new Declarer(options.api, options.signal, bar);
-  const declarations: Declaration[] = [];
   async function* decisions(): AsyncGenerator<Decision> {
     for await (const step of steps) {
       if (step.kind === 'decision') yield step.decision;
       else if (step.kind === 'withdrawal') await declarer.withdraw(step.declaration);
-      else if (step.kind === 'declaration') declarations.push(step.declaration);
+      else if (step.kind === 'declaration') declarer.add(step.declaration);
     }
   }
   try {
-    const code = await transfer(paths, options, bar, { decisions: decisions(), conversion });
-    if (code !== exitCodes.interrupted) await declarer.declare(declarations);
-    return code;
+    return await transfer(paths, options, bar, declarer, { decisions: decisions(), conversion });
   } finally {
     declarer.warnIfWithdrawn();
   }

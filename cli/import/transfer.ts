@@ -5,6 +5,7 @@ import { type Line, readLines } from '../../src/json/lines.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import type { Decision } from '../../src/plan-files/decide.ts';
 import { userPath } from '../user-path.ts';
+import type { Declarer } from './declarer.ts';
 import { resolveExchanges } from './exchange.ts';
 import { Failures } from './failures.ts';
 import { beginning, openJournal, type Position } from './journal.ts';
@@ -101,11 +102,12 @@ function openTransfer(
   };
 }
 
-/** Sends all plans, and says what failed. Returns the exit code. */
+/** Sends all plans, then the declarations, and says what failed. Returns the exit code. */
 export async function transfer(
   paths: readonly string[],
   { instance, api, signal, replace }: ImportOptions,
   bar: ProgressBar,
+  declarer: Declarer,
   table?: ConvertedTable,
 ): Promise<number> {
   const target = { url: api.url, existing: replace ? 'replace' : 'keep' } as const;
@@ -128,6 +130,8 @@ export async function transfer(
     console.error(opened.isResumable ? 'Interrupted. Run the command again to resume.' : 'Interrupted.');
     return 130;
   }
+  await declarer.declareAll();
+  sender.keepToken(declarer.token);
   if (sender.token !== undefined && position().lines > 0)
     console.error(`To find these plans at once, send the header Change-Token: ${sender.token}.`);
   const { failed = 0 } = position().outcomes;

@@ -122,12 +122,14 @@ export class Declarations {
     this.#open(name);
   }
 
+  /** Benchmarks come first: they were withdrawn, and must not wait for a list that the API refuses. */
   *list(): Generator<Declaration> {
-    for (const { name: market, benchmarkPlans, isWhole, renewals } of this.#markets.values()) {
+    for (const { name: market, benchmarkPlans, isWhole } of this.#markets.values())
+      if (isWhole) yield { market, body: { benchmarkPlans: groupPlans(benchmarkPlans) } };
+    for (const { name: market, renewals } of this.#markets.values()) {
       const zipCodes = this.#zipCodes.get(market.state);
       if (zipCodes !== undefined) yield { market, body: { zipCodes } };
       if (renewals !== undefined) yield { market, body: { crosswalk: groupRenewals(renewals) } };
-      if (isWhole) yield { market, body: { benchmarkPlans: groupPlans(benchmarkPlans) } };
     }
   }
 

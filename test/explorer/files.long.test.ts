@@ -2,7 +2,8 @@ import { afterAll, beforeAll, expect, setDefaultTimeout, test } from 'bun:test';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { makePlan } from '../../src/plan/make.ts';
 import { startBrowser } from '../docs/browser.ts';
-import { api, call, token } from '../support/planbase.ts';
+import { makeMarketFiles } from '../fixtures/market-files.ts';
+import { api, authorize, call, token } from '../support/planbase.ts';
 import { unique } from '../support/plans.ts';
 import { expectGoodView } from './page.ts';
 
@@ -169,4 +170,36 @@ test('keeps back what somebody else has changed, until people decide otherwise',
   await page.getByRole('alert').getByText('Somebody has changed it meanwhile').waitFor();
   expect(await readCopay(1)).toBe(60);
   await expectGoodView(page);
+});
+
+test('declares the market of CMS files, also without a changed plan, and takes that back', async () => {
+  const org = `${unique()}.example`;
+  const headers = await authorize({ org });
+  const isDeclared = async () => {
+    const { benchmarkPlans = [] } = await (await call('GET', '/v1/markets/TX/2027', { headers })).json();
+    return benchmarkPlans.length > 0;
+  };
+  await page.evaluate(`sessionStorage.setItem('token', ${JSON.stringify(await token({ org }))})`);
+  await page.goto(`${api}/explore?view=files`);
+  const files = Object.entries(makeMarketFiles([500, 520])).map(([name, text]) => ({
+    name,
+    mimeType: 'text/csv',
+    buffer: Buffer.from(text),
+  }));
+  await page.getByLabel('Choose files').setInputFiles(files);
+  await page.getByText('TX 2027: the whole market has 2 silver plans').waitFor();
+  await expectGoodView(page);
+  await press('These files are only part of the market');
+  await press('Apply to 2 plans');
+  await heading('2 plans saved');
+  expect(await isDeclared()).toBe(false);
+
+  await page.getByLabel('Choose files').setInputFiles(files);
+  await heading('No plan would change');
+  await press('Apply');
+  await page.getByText('All done.').waitFor();
+  expect(await isDeclared()).toBe(true);
+  await press('Undo');
+  await heading('0 plans undone');
+  expect(await isDeclared()).toBe(false);
 });

@@ -1,0 +1,136 @@
+import { expect, setDefaultTimeout, test } from 'bun:test';
+import { join } from 'node:path';
+import { makeMarketFiles } from '../fixtures/market-files.ts';
+import { makeFolder } from '../support/at-end.ts';
+import { readEnd } from '../support/command.ts';
+import { api, call, token } from '../support/planbase.ts';
+import { unique } from '../support/plans.ts';
+
+setDefaultTimeout(60_000);
+
+const marketPath = '/v1/markets/TX/2027';
+
+/** A new organization with its own folder. */
+async function openOrg() {
+  const folder = makeFolder();
+  const bearer = await token({ org: `${unique()}.example` });
+  const headers = { authorization: `Bearer ${bearer}` };
+  return {
+    folder,
+    async import(files: Record<string, string>, options: string[] = [], url = api) {
+      for (const [name, text] of Object.entries(files)) await Bun.write(join(folder, name), text);
+      const paths = Object.keys(files).map((name) => join(folder, name));
+      const line = [process.execPath, 'cli/main.ts', 'import', ...paths, ...options];
+      return readEnd(Bun.spawn([...line, '--url', url, '--token', bearer], { stdio: ['ignore', 'pipe', 'pipe'] }));
+    },
+    /** Returns the benchmark, or why there is none. */
+    async benchmark() {
+      const body = { planYear: 2027, county: '48201', income: 30_000, people: [{ age: 40 }] };
+      const { subsidy } = await (await call('POST', '/v1/quotes', { headers, body })).json();
+      return subsidy.benchmark ?? subsidy.reason;
+    },
+    get: (path: string, more = {}) => call('GET', path, { headers: { ...headers, ...more } }),
+  };
+}
+
+const files = makeMarketFiles([500, 520, 540]);
+
+test('CMS files declare their market, also if all plans exist, but not as an extract or in a dry run', async () => {
+  const org = await openOrg();
+  const extract = await org.import(files, ['--extract']);
+  expect(extract).toMatchObject({ code: 0, errors: expect.stringContaining('3 of 3 plans, in 1 county') });
+  expect((await org.import(files, ['--dry-run'])).errors).toContain('Would declare for TX 2027');
+  await org.import(files, ['--out', join(org.folder, 'out.ndjson')]);
+  expect(await org.benchmark()).toBe('undeclared-market');
+  expect(await org.import(files)).toMatchObject({ code: 0, errors: expect.stringContaining('3 unchanged') });
+  expect(await org.benchmark()).toBe(520);
+});
+
+test('the token of an import finds its plans', async () => {
+  const org = await openOrg();
+  const [, changeToken] = /Change-Token: (\d+)/.exec((await org.import(files)).errors);
+  const { items } = await (await org.get('/v1/plans', { 'change-token': changeToken })).json();
+  expect(items).toHaveLength(3);
+});
+
+test('an interrupted import leaves no benchmark, rather than one from half of the new rates', async () => {
+  const org = await openOrg();
+  await org.import(files);
+  // Passes on only the first plan.
+  using proxy = Bun.serve({
+    hostname: '127.0.0.1',
+    port: 0,
+    async fetch(request) {
+      const { pathname, search } = new URL(request.url);
+      const headers = Object.fromEntries(
+        [...request.headers].filter(([name]) => ['authorization', 'content-type'].includes(name)),
+      );
+      const text = await request.text();
+      const isImport = pathname === '/v1/imports';
+      const body = isImport ? text.split('\n')[0] : text || undefined;
+      const response = await fetch(api + pathname + search, { method: request.method, headers, body });
+      return new Response((await response.text()) || null, { status: isImport ? 403 : response.status });
+    },
+  });
+  const raised = makeMarketFiles([600, 620, 640]);
+  const { code, errors } = await org.import(raised, ['--replace'], proxy.url.origin);
+  expect([code, errors]).toEqual([1, expect.stringContaining('TX 2027 have no tax credit')]);
+  expect(await org.benchmark()).toBe('undeclared-market');
+  expect((await org.import(raised, ['--replace'])).errors).toContain('1 unchanged  2 replaced');
+  expect(await org.benchmark()).toBe(620);
+});
+
+test('a silver plan without rates is named, and leaves no benchmark', async () => {
+  const org = await openOrg();
+  const { code, errors } = await org.import({ ...files, 'rates.csv': makeMarketFiles([500, 520])['rates.csv'] });
+  expect([code, errors]).toEqual([1, expect.stringContaining('99901TX0010003')]);
+  expect(errors).toContain('2 of 3 plans');
+  expect(await org.benchmark()).toBe('missing-plan');
+});
+
+test('--whole-market declares the plans of a JSON file, unless a line cannot be read', async () => {
+  const org = await openOrg();
+  const out = join(org.folder, 'out.ndjson');
+  await org.import(files, ['--out', out]);
+  const text = await Bun.file(out).text();
+  const damaged = await org.import({ 'plans.ndjson': `${text}{}\n` }, ['--whole-market']);
+  expect(damaged).toMatchObject({ code: 1, errors: expect.stringContaining('Nothing was imported') });
+  await org.import({ 'plans.ndjson': text });
+  expect(await org.benchmark()).toBe('undeclared-market');
+  expect(await org.import({ 'plans.ndjson': text }, ['--whole-market'])).toMatchObject({ code: 0 });
+  expect(await org.benchmark()).toBe(520);
+});
+
+test('--whole-market declares the plans of a table, unless one cannot be read', async () => {
+  const org = await openOrg();
+  const table = `plan,planYear,planType,state,metalLevel,validFrom,deductible,benefit,covered
+P,2027,PPO,TX,Silver,2027-01-01,0,X-ray,yes
+Q,2027,PPO,TX,Silver,2027-01-01,#N/A,X-ray,yes`;
+  expect((await org.import({ 'plans.csv': table }, ['--whole-market'])).errors).toContain('No market is declared');
+  expect(await org.benchmark()).toBe('undeclared-market');
+  await org.import({ 'plans.csv': table.replace('#N/A', '0') }, ['--whole-market']);
+  expect((await (await org.get(marketPath)).json()).benchmarkPlans).toEqual([
+    { kind: 'silver', objectIds: [expect.stringContaining(':P:'), expect.stringContaining(':Q:')] },
+  ]);
+});
+
+test('ZIP codes and the crosswalk go to the markets of the stored plans', async () => {
+  const org = await openOrg();
+  const census = 'GEOID_ZCTA5_20|GEOID_COUNTY_20|AREALAND_PART\n77339|48339|1\n77339|48201|9\n82001|56021|5';
+  expect(await org.import({ 'census.txt': census })).toMatchObject({ code: 1 });
+  await org.import(files);
+  expect(await org.import({ 'census.txt': census })).toMatchObject({ code: 0 });
+  const crosswalk = `State,PlanID_2026,FIPSCode,ZipCode,CrosswalkLevel,ReasonForCrosswalk,PlanID_2027
+TX,99901TX0010009,48201,00000,2,1,99901TX0010001
+TX,99901TX0010009,48339,00000,2,1,99901TX0010001
+TX,99901TX0010009,48157,77406,3,4,00000XX0000000`;
+  expect(await org.import({ 'crosswalk.csv': crosswalk })).toMatchObject({ code: 0 });
+  expect(await (await org.get(marketPath)).json()).toEqual({
+    benchmarkPlans: [expect.objectContaining({ kind: 'silver', counties: ['48201'] })],
+    zipCodes: [{ zipCode: '77339', counties: ['48201', '48339'] }],
+    crosswalk: [
+      { from: '99901TX0010009', to: '99901TX0010001', reason: 1, counties: ['48201', '48339'] },
+      { from: '99901TX0010009', reason: 4, counties: ['48157'], zipCodes: ['77406'] },
+    ],
+  });
+});
