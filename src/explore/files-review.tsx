@@ -33,7 +33,7 @@ export function Review({ checked, state }: { readonly checked: Checked; readonly
               </ul>
               {checked.hasImplausible && (
                 <CheckAgain state={state} with={{ isConfirmed: true }}>
-                  The implausible values are correct
+                  These values are correct
                 </CheckAgain>
               )}
             </section>
@@ -148,7 +148,7 @@ function Markets({ checked, state }: { readonly checked: Checked; readonly state
       </ul>
       {checked.declaresWholeMarket && (
         <CheckAgain state={state} with={{ isExtract: true }}>
-          These files are only part of the market
+          This is only an extract
         </CheckAgain>
       )}
     </section>

@@ -28,10 +28,16 @@ async function change(bearer: string, body: object): Promise<string> {
 }
 
 test("neither the page nor the command reverts a colleague's change while the history lags", async () => {
-  await importTable('plan,planYear,planType,validFrom,deductible,benefit,covered,copay\nP,2026,PPO,2026-01-01,500,Visit,yes,30');
+  await importTable(
+    'plan,planYear,planType,validFrom,deductible,benefit,covered,copay\nP,2026,PPO,2026-01-01,500,Visit,yes,30',
+  );
   const revision = (await call('GET', path, { base })).headers.get('etag').replaceAll('"', '');
   const headers = { 'change-token': await change(me, { planName: 'First' }) };
-  await until('the history is current', waitMs, async () => (await call('GET', `${path}/revisions`, { base, headers })).ok);
+  await until(
+    'the history is current',
+    waitMs,
+    async () => (await call('GET', `${path}/revisions`, { base, headers })).ok,
+  );
   await roles['history-consumer'].stop();
   await change(colleague, { planCostShares: { deductible: 750 } });
   await change(me, { planName: 'Second' });

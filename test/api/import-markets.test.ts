@@ -21,7 +21,9 @@ async function openOrg() {
       for (const [name, text] of Object.entries(files)) await Bun.write(join(folder, name), text);
       const paths = Object.keys(files).map((name) => join(folder, name));
       const line = [process.execPath, 'cli/main.ts', 'import', ...paths, ...options];
-      return readEnd(Bun.spawn([...line, '--url', url, '--token', bearer], { stdio: ['ignore', 'pipe', 'pipe'] }));
+      return readEnd(
+        Bun.spawn([...line, '--url', url, '--token', bearer], { stdio: ['ignore', 'pipe', 'pipe'] }),
+      );
     },
     /** Returns the benchmark, or why there is none. */
     async benchmark() {
@@ -82,7 +84,10 @@ test('an interrupted import leaves no benchmark, rather than one from half of th
 
 test('a silver plan without rates is named, and leaves no benchmark', async () => {
   const org = await openOrg();
-  const { code, errors } = await org.import({ ...files, 'rates.csv': makeMarketFiles([500, 520])['rates.csv'] });
+  const { code, errors } = await org.import({
+    ...files,
+    'rates.csv': makeMarketFiles([500, 520])['rates.csv'],
+  });
   expect([code, errors]).toEqual([1, expect.stringContaining('99901TX0010003')]);
   expect(errors).toContain('2 of 3 plans');
   expect(await org.benchmark()).toBe('missing-plan');
@@ -106,7 +111,9 @@ test('--whole-market declares the plans of a table, unless one cannot be read', 
   const table = `plan,planYear,planType,state,metalLevel,validFrom,deductible,benefit,covered
 P,2027,PPO,TX,Silver,2027-01-01,0,X-ray,yes
 Q,2027,PPO,TX,Silver,2027-01-01,#N/A,X-ray,yes`;
-  expect((await org.import({ 'plans.csv': table }, ['--whole-market'])).errors).toContain('No market is declared');
+  expect((await org.import({ 'plans.csv': table }, ['--whole-market'])).errors).toContain(
+    'No market is declared',
+  );
   expect(await org.benchmark()).toBe('undeclared-market');
   await org.import({ 'plans.csv': table.replace('#N/A', '0') }, ['--whole-market']);
   expect((await (await org.get(marketPath)).json()).benchmarkPlans).toEqual([

@@ -189,7 +189,7 @@ test('declares the market of CMS files, also without a changed plan, and takes t
   await page.getByLabel('Choose files').setInputFiles(files);
   await page.getByText('TX 2027: the whole market has 2 silver plans').waitFor();
   await expectGoodView(page);
-  await press('These files are only part of the market');
+  await press('This is only an extract');
   await press('Apply to 2 plans');
   await heading('2 plans saved');
   expect(await isDeclared()).toBe(false);
