@@ -1,6 +1,7 @@
 import { type FieldValue, listNodes } from '../plan/tree.ts';
+import type { Plan } from '../plan/types.ts';
 import { tree } from './generated/tree.ts';
-import { type PremiumFields, type PricedPlan, toPremiumFields } from './premium-fields.ts';
+import { listPlaces } from './places.ts';
 
 /** The parts of a plan at one revision from which its documents are made. */
 export interface PlanAtRevision {
@@ -21,7 +22,7 @@ export interface PlanDocument {
       string,
       | FieldValue
       | readonly string[]
-      | readonly PremiumFields[]
+      | { readonly places: readonly string[] }
       | { readonly name: string; readonly parent: string }
     >
   >;
@@ -33,11 +34,12 @@ export interface PlanDocument {
 export function planDocuments({ plan, revision, body, bucket, checksum }: PlanAtRevision): PlanDocument[] {
   if (body === undefined) return [];
   // The contract has accepted it.
-  const parsed = JSON.parse(body) as PricedPlan & { readonly attributes?: Readonly<Record<string, string>> };
+  const parsed = JSON.parse(body) as Plan;
   const attributes = Object.entries(parsed.attributes ?? {}).map(([name, text]) => `${name}:${text}`);
+  const places = listPlaces(parsed);
   const own = {
     ...(attributes.length > 0 && { attributes }),
-    ...((parsed.premiums?.length ?? 0) > 0 && { premiums: toPremiumFields(parsed) }),
+    ...(places.length > 0 && { premiums: { places } }),
   };
   return listNodes(tree, parsed).map(({ id, relation, parentId, fields }) => ({
     id,

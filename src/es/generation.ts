@@ -4,7 +4,7 @@ import { joinField, mapping } from './generated/mapping.ts';
 import { tree } from './generated/tree.ts';
 import { orIndexNotFound } from './index-not-found.ts';
 import { ensureIndex } from './indices.ts';
-import { premiumMapping } from './premium-fields.ts';
+import { placesMapping } from './places.ts';
 
 /** Sorts names as people expect: without regard to case and accents. */
 const sortable = { sort: { type: 'keyword', normalizer: 'alphabetical' } } as const;
@@ -18,7 +18,7 @@ export const properties = {
   planName: { ...planName, fields: { ...planName.fields, ...sortable } },
   /** `NAME:VALUE` of each attribute of a plan: the names are free, and the mapping is strict. */
   attributes: { type: 'keyword' },
-  premiums: premiumMapping,
+  premiums: placesMapping,
   planId: { type: 'keyword' },
   revision: { type: 'long' },
   bucket: { type: 'short' },
@@ -45,6 +45,8 @@ const analysis = {
     },
     // An accent may be a character of its own.
     accents: { type: 'pattern_replace', pattern: '[\\u0300-\\u036f]+', replacement: '' },
+    // A cursor holds the value by which a list is sorted, and has room for only so much.
+    beginning: { type: 'pattern_replace', pattern: '(?s)^(.{200}).+', replacement: '$1' },
   },
   filter: {
     parts: {
@@ -56,7 +58,11 @@ const analysis = {
     singular: { type: 'stemmer', language: 'minimal_english' },
   },
   normalizer: {
-    alphabetical: { type: 'custom', char_filter: ['accents'], filter: ['lowercase', 'asciifolding'] },
+    alphabetical: {
+      type: 'custom',
+      char_filter: ['accents', 'beginning'],
+      filter: ['lowercase', 'asciifolding'],
+    },
   },
   analyzer: {
     default: {

@@ -1,15 +1,29 @@
+/**
+ * Where a plan is sold. The index has no rates: `src/markets/` calculates with those. Indices of earlier versions have one
+ * nested document for each rating area, and ZIP codes after the slash; the queries here work on them, too.
+ */
+import type { Plan } from '../plan/types.ts';
 import type { Query } from './client.ts';
 
+/** The mapping of the field `premiums`. A place is a county, followed by a slash if rates cover only a part of it. */
+export const placesMapping = { type: 'nested', properties: { places: { type: 'keyword' } } } as const;
+
+export function listPlaces({ premiums = [] }: Plan): string[] {
+  const places = new Set<string>();
+  for (const { counties = [], zipCodes = {} } of premiums) {
+    for (const county of counties) places.add(county);
+    for (const county of Object.keys(zipCodes)) places.add(`${county}/`);
+  }
+  return [...places];
+}
+
+// An index that is about to be rebuilt may lack the field.
+const nested = (query: Query): Query => ({ nested: { path: 'premiums', query, ignore_unmapped: true } });
+const partOf = (county: string): Query => ({ prefix: { 'premiums.places': `${county}/` } });
+
 /** Matches plans that are sold in a county or in a part of it. */
-export const soldIn = (county: string): Query => ({
-  nested: {
-    path: 'premiums',
-    query: {
-      bool: {
-        should: [{ term: { 'premiums.places': county } }, { prefix: { 'premiums.places': `${county}/` } }],
-      },
-    },
-    // An index that is about to be rebuilt may lack the field.
-    ignore_unmapped: true,
-  },
-});
+export const soldIn = (county: string): Query =>
+  nested({ bool: { should: [{ term: { 'premiums.places': county } }, partOf(county)] } });
+
+/** Matches plans that are sold in a part of a county, or at other rates there. */
+export const soldInPartOf = (county: string): Query => nested(partOf(county));

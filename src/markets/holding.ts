@@ -9,6 +9,12 @@ const maxWaitingLoads = 256;
 const maxAttempts = 3;
 const entryOverheadBytes = 1_024;
 
+interface Owner {
+  /** Resolves once the tail has delivered all that Redis had when it was called. */
+  catchUp(): Promise<unknown>;
+  onLoaded(): void;
+}
+
 interface Kept {
   readonly entry: Entry;
   readonly loadedMs: number;
@@ -25,7 +31,7 @@ export class Holding {
   readonly cards = new SharedCards();
   readonly #engines: Engines;
   readonly #org: string | undefined;
-  readonly #catchUp: () => Promise<unknown>;
+  readonly #owner: Owner;
   /** The least recently used comes first. */
   readonly #kept = new Map<string, Kept>();
   readonly #waiting = new Map<string, Promise<Entry>>();
@@ -33,11 +39,10 @@ export class Holding {
   #load: Load | undefined;
   #unindexed = new Sales();
 
-  /** @param catchUp resolves once the tail has delivered all that Redis had when it was called */
-  constructor(engines: Engines, org: string | undefined, catchUp: () => Promise<unknown>) {
+  constructor(engines: Engines, org: string | undefined, owner: Owner) {
     this.#engines = engines;
     this.#org = org;
-    this.#catchUp = catchUp;
+    this.#owner = owner;
   }
 
   get isIdle(): boolean {
@@ -59,7 +64,7 @@ export class Holding {
   }
 
   /** Joins the load of this key, or queues one. Throws `Failure`. */
-  load(key: string, create: () => Entry, onLoaded: () => void): Promise<Entry> {
+  load(key: string, create: () => Entry): Promise<Entry> {
     const waiting = this.#waiting.get(key);
     if (waiting !== undefined) return waiting;
     if (this.#waiting.size >= maxWaitingLoads) return Promise.reject(stillLoading());
@@ -67,7 +72,7 @@ export class Holding {
       .then(() => this.#loadUntilCurrent(key, create))
       .finally(() => {
         this.#waiting.delete(key);
-        onLoaded();
+        this.#owner.onLoaded();
       });
     this.#waiting.set(key, loading);
     this.#queue = loading.catch(() => {});
@@ -114,7 +119,7 @@ export class Holding {
       try {
         await entry.load({ ...this.#engines, org: this.#org, changed, unindexed: this.#unindexed });
         // What was read may be ahead of the tail, which would then take the entry back in time.
-        await this.#catchUp();
+        await this.#owner.catchUp();
         if (load.isStale) continue;
         this.#kept.set(key, { entry, loadedMs: performance.now() });
         return entry;

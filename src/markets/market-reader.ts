@@ -14,8 +14,7 @@ interface ReaderDeps {
   readonly holding: Holding;
   /** The number of the organization's last declaration. */
   readonly declarations: number;
-  readonly acquireSlot: (() => Disposable) | undefined;
-  readonly onLoaded: () => void;
+  readonly acquireSlot?: (() => Disposable) | undefined;
 }
 
 /** Reads one organization's markets for one request. Every method throws `Failure`. */
@@ -58,12 +57,12 @@ export class MarketReader {
   }
 
   async #load(key: string, create: () => Entry): Promise<Entry> {
-    const { holding, acquireSlot, onLoaded } = this.#deps;
+    const { holding, acquireSlot } = this.#deps;
     using _slot = acquireSlot?.();
     const late = Promise.withResolvers<never>();
     const timer = setTimeout(() => late.reject(stillLoading()), maxLoadWaitMs);
     try {
-      return await Promise.race([holding.load(key, create, onLoaded), late.promise]);
+      return await Promise.race([holding.load(key, create), late.promise]);
     } finally {
       clearTimeout(timer);
     }

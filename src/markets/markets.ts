@@ -70,33 +70,26 @@ export class Markets implements Follower {
    * @param acquireSlot is called while the reader waits for a load
    * @throws {Failure} `unavailable`, or `malformed-parameter` for a token that no write has had
    */
-  async open(
-    org: string | undefined,
-    token: string | undefined,
-    acquireSlot?: () => Disposable,
-  ): Promise<MarketReader> {
-    const tenant = this.#tenants.get(org) ?? this.#addTenant(org);
-    tenant.usedMs = performance.now();
+  async open(org: string, token: string | undefined, acquireSlot?: () => Disposable): Promise<MarketReader> {
+    const tenant = this.#useTenant(org);
     let { state } = tenant;
     if (
       state === undefined ||
-      tenant.usedMs - tenant.checkedMs >= checkEveryMs ||
+      performance.now() - tenant.checkedMs >= checkEveryMs ||
       Math.max(Number(token ?? 0), tenant.declared) > state.number ||
       this.#engines.store.cache?.isBehind
     ) {
       state = await this.#check(tenant);
       if (Number(token ?? 0) > state.number) await checkChangeToken(this.#engines.store, token);
     }
-    const onLoaded = () => {
-      this.loads += 1;
-      this.#trim();
-    };
-    return new MarketReader({
-      holding: tenant.holding,
-      declarations: state.declarations,
-      acquireSlot,
-      onLoaded,
-    });
+    return new MarketReader({ holding: tenant.holding, declarations: state.declarations, acquireSlot });
+  }
+
+  /** Returns a reader whose answers include every write so far, and so all that the index shows. Throws like `open`. */
+  async openLatest(org: string | undefined): Promise<MarketReader> {
+    const tenant = this.#useTenant(org);
+    const { declarations } = await this.#check(tenant);
+    return new MarketReader({ holding: tenant.holding, declarations });
   }
 
   /** Makes the next answer include a declaration that this process has written. */
@@ -147,8 +140,20 @@ export class Markets implements Follower {
     }
   }
 
+  #useTenant(org: string | undefined): Tenant {
+    const tenant = this.#tenants.get(org) ?? this.#addTenant(org);
+    tenant.usedMs = performance.now();
+    return tenant;
+  }
+
   #addTenant(org: string | undefined): Tenant {
-    const holding = new Holding(this.#engines, org, () => this.#check(tenant));
+    const holding = new Holding(this.#engines, org, {
+      catchUp: () => this.#check(tenant),
+      onLoaded: () => {
+        this.loads += 1;
+        this.#trim();
+      },
+    });
     const tenant: Tenant = { org, holding, state: undefined, checkedMs: 0, usedMs: 0, declared: 0 };
     this.#tenants.set(org, tenant);
     return tenant;

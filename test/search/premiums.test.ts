@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { admin } from '../support/pipeline.ts';
 import { authorize, call } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
 import { createPlans } from '../support/searchable.ts';
@@ -104,7 +105,9 @@ test.each([
   ['tobaccoAge=21', { Family: 10, Cheap: 600.5, Split: 800 }],
   ['age=21&age=20', { Family: 15, Cheap: 810, Split: 1600 }],
   ['age=21&validOn=2026-03-31', { Family: 10, Cheap: 500, Split: 800 }],
-  [Array(10).fill('age=21').join('&'), { Cheap: 5000, Split: 8000 }],
+  // Next to a couple, people under 26 are dependents.
+  ['age=50&age=48&age=25&age=23', { Family: 30, Cheap: 2300.5, Split: 3200 }],
+  [Array(10).fill('age=26').join('&'), { Cheap: 5000, Split: 8000 }],
 ])('prices for %s are %o', async (query, expected) => {
   expect(await prices(`county=${whole}&${query}`)).toEqual(Object.entries(expected));
 });
@@ -170,4 +173,52 @@ test.each([
 ])('refuses %s', async (query, reason) => {
   const response = await call('GET', `/v1/plans?${query}`);
   expect([response.status, await response.text()]).toEqual([400, expect.stringContaining(reason)]);
+});
+
+test.each(['premium', 'yearWithDiabetes', 'yearAtMost'])(
+  'pages by %s have each plan once, and count all',
+  async (sort) => {
+    const query = `county=${whole}&age=40&sort=${sort}&include=total&facets=planYear`;
+    const { items } = await list(query);
+    const paged = [];
+    for (let cursor = ''; cursor !== undefined; ) {
+      const page = await list(`${query}&limit=1${cursor && `&cursor=${cursor}`}`);
+      expect(page).toMatchObject({ total: 3, facets: { planYear: [{ value: '2026', count: 3 }] } });
+      paged.push(...page.items);
+      cursor = page.cursor;
+    }
+    expect(paged).toEqual(items);
+  },
+);
+
+test.each([
+  [`county=${whole}&age=40&premiumMax=0.5`, ['premiumMax']],
+  ['county=01999&age=40&premiumMax=5', ['county']],
+  [`county=${whole}&age=40&planYear=1901&sort=premium`, ['planYear']],
+])('%s matches nothing because of %p', async (query, unmatched) => {
+  expect(await list(query)).toEqual({ items: [], unmatched });
+});
+
+test('prices plans of all years and of none, and for admins those of all organizations', async () => {
+  const county = '01003';
+  const org = `${crypto.randomUUID()}.example`;
+  const toPlan = (price: number, more = {}) => ({
+    ...planNumber(unique()),
+    issuer,
+    premiums: [{ ratingArea: 1, counties: [county], prices: { '0': price } }],
+    ...more,
+  });
+  await createPlans([toPlan(3, { planYear: 2026 }), toPlan(1, { planYear: 2027 }), toPlan(4)]);
+  await createPlans(
+    [JSON.parse(JSON.stringify(toPlan(2)).replaceAll('example.com', org))],
+    await authorize({ org }),
+  );
+  const find = async (query: string, headers = {}) => {
+    const path = `/v1/plans?issuer=${encodeURIComponent(issuer)}&county=${county}&age=40&sort=premium${query}`;
+    return (await (await call('GET', path, { headers })).json()).items.map(({ premium }) => premium);
+  };
+  expect(await find('')).toEqual([1, 3, 4]);
+  expect(await find('&planYear=2026&planYear=2027')).toEqual([1, 3]);
+  expect(await find('', admin)).toEqual([1, 2, 3, 4]);
+  expect(await find(`&org=${org}`, admin)).toEqual([2]);
 });

@@ -55,3 +55,20 @@ test.each(['revision', '_score'])('pages sorted by %s, which no hit lacks, reach
   for (const order of ['asc', 'desc'])
     expect(await readValues({ [field]: order })).toEqual(Array(5).fill(expect.any(Number)));
 });
+
+test('a list by name goes on after the longest names', async () => {
+  const own = await makeOrg();
+  const names = ['ß'.repeat(1000), '健'.repeat(1000), '😀'.repeat(500)];
+  await createPlans(
+    names.map((planName, index) => own.plan(`long-${index}`, { planName })),
+    own.headers,
+  );
+  const found = [];
+  for (let cursor = ''; cursor !== undefined; ) {
+    const path = `/v1/plans?sort=planName&limit=1${cursor && `&cursor=${cursor}`}`;
+    const page = await (await call('GET', path, { headers: own.headers })).json();
+    found.push(page.items[0].planName);
+    cursor = page.cursor;
+  }
+  expect(found).toEqual(names);
+});

@@ -3,6 +3,7 @@ import { ensureGroup, forgetRemoved, takeLease, trim } from '../../src/store/ind
 import { replaceLive } from '../../src/store/indexing/index-loss.ts';
 import { setNotes } from '../../src/store/indexing/notes.ts';
 import { noteRound } from '../../src/store/indexing/rebuild.ts';
+import { readDeclaration, writeDeclaration } from '../../src/store/markets.ts';
 import { memoryWarnings, readMemory } from '../../src/store/memory.ts';
 import { readPlan } from '../../src/store/reads.ts';
 import { markRevisions, readHistoryEpoch } from '../support/store.ts';
@@ -40,6 +41,17 @@ test('near the memory limit, rejects writes that need more memory', async () => 
   expect(await replace('p', 999)).toBeString();
   expect(await remove('q')).toBeString();
   expect((await readPlan(store, everyone, 'p'))?.body).toBe(body(999));
+});
+
+test('near the memory limit, declarations can only shrink', async () => {
+  const name = { org: 'o', state: 'TX', planYear: 2026 };
+  const zipCodes = [{ zipCode: '77004', counties: ['48201'] }];
+  await writeDeclaration(store, name, { zipCodes });
+  await limitTo(0.95);
+  const growing = writeDeclaration(store, { ...name, planYear: 2027 }, { zipCodes });
+  await expect(growing).rejects.toMatchObject({ code: 'unavailable', retryAfterS: 30 });
+  await writeDeclaration(store, name, { zipCodes: [] });
+  expect(await readDeclaration(store, name)).toEqual({});
 });
 
 test('accepts writes again as soon as Redis has room', async () => {

@@ -10,7 +10,6 @@ import {
   typeBeginsWith,
 } from './clauses.ts';
 import { planHas } from './plan-names.ts';
-import { type Household, sellablePlans } from './premium-query.ts';
 import { hasService, range, selectedBenefit, selectedService, selectedShares } from './service-filter.ts';
 
 /** A filter for plans. All given conditions must hold. */
@@ -30,8 +29,9 @@ export interface PlanFilter {
   readonly variant?: 'standard' | undefined;
   /** A day on which the plan is valid, as yyyy-MM-dd. */
   readonly validOn?: string | undefined;
-  /** A county in which the plan is sold, and who wants to buy it there. */
-  readonly county?: Household | undefined;
+  /** The ids of the plans that are sold at the caller's place, and of those among them that cost no more than wanted. */
+  readonly county?: readonly string[] | undefined;
+  readonly premiumMax?: readonly string[] | undefined;
   /** objectId of a service that the plan covers, or code of a benefit. */
   readonly service?: string | undefined;
   /** Words in the name of a service that the plan covers. */
@@ -76,7 +76,9 @@ export function planClauses(filter: PlanFilter): Query[] {
   return [
     // One clause, so that Elasticsearch caches it.
     { bool: { filter: [{ term: { relation: 'plan' } }, ...ofOrg(org)] } },
-    ...(filter.objectId === undefined ? [] : [{ terms: { objectId: [...filter.objectId] } }]),
+    ...[filter.objectId, filter.county, filter.premiumMax].flatMap((ids) =>
+      ids === undefined ? [] : [{ terms: { objectId: [...ids] } }],
+    ),
     ...(filter.planYear === undefined ? [] : [{ terms: { planYear: [...filter.planYear] } }]),
     ...labels.flatMap((field): Query[] => {
       const values = filter[field];
@@ -87,7 +89,6 @@ export function planClauses(filter: PlanFilter): Query[] {
     ...(validOn === undefined
       ? []
       : [{ range: { validFrom: { lte: validOn } } }, inRangeOrAbsent('validTo', { gte: validOn })]),
-    ...(filter.county === undefined ? [] : sellablePlans(filter.county)),
     ...joined('planCostShare', shares),
     ...(hasService(filter)
       ? [anyOf([child('linkedPlanService', linked), child('benefit', selectedBenefit(filter))])]

@@ -1,14 +1,13 @@
 import type { Query, SortClause } from '../client.ts';
 import { hasChild, ofOrg } from './clauses.ts';
 import type { PlanFilter } from './plan-filter.ts';
-import { type Cost, costOrder } from './premium-query.ts';
 import { selectedBenefit, selectedService, selectedShares } from './service-filter.ts';
 
 type Price = 'deductible' | 'outOfPocketLimit';
 type Key = 'planType' | 'creationDate' | 'planName' | 'serviceCopay' | Price;
 
 /** An order of plans, descending with `-`. */
-export type PlanOrder = 'objectId' | Cost | Key | `-${Key}`;
+export type PlanOrder = 'objectId' | Key | `-${Key}`;
 
 interface Order {
   /** A clause that gives each plan a score to sort by; it excludes none that match the filter. */
@@ -23,13 +22,8 @@ export function toOrder(order: PlanOrder, filter: PlanFilter): Order {
     { [field]: { order: isDescending ? 'desc' : 'asc', ...options } },
     { objectId: 'asc' },
   ];
-  const key = order.replace('-', '') as 'objectId' | Cost | Key;
+  const key = order.replace('-', '') as 'objectId' | Key;
   switch (key) {
-    case 'premium':
-    case 'yearWithoutCare':
-    case 'yearWithDiabetes':
-    case 'yearAtMost':
-      return { ...(filter.county && { score: costOrder(filter.county, key) }), sort: by('_score') };
     case 'objectId':
       return { sort: [{ objectId: 'asc' }] };
     case 'creationDate':

@@ -1,9 +1,9 @@
 import type { Search } from '../client.ts';
-import { type PageBounds, readHits } from '../pages.ts';
+import { type Hits, type PageBounds, readHits } from '../pages.ts';
+import { soldInPartOf } from '../places.ts';
 import { ofOrg } from './clauses.ts';
 import { type PlanFilter, planClauses } from './plan-filter.ts';
 import { type PlanOrder, readPrice, toOrder } from './plan-order.ts';
-import { readCosts, soldInPartOf } from './premium-query.ts';
 import { readServicePrices, type ServicePrice } from './service-price.ts';
 
 /** A plan in a list. */
@@ -33,6 +33,8 @@ export interface PlanSummary extends ServicePrice {
 /** The position after a plan in a list: its sort values. */
 export type PlanPlace = readonly (string | number | null)[];
 
+export type PlanPageBounds = PageBounds & { readonly after: PlanPlace | undefined };
+
 /** The fields whose values can be counted. */
 export type Facet = 'planYear' | 'state' | 'market' | 'metalLevel' | 'issuer' | 'planType';
 
@@ -50,10 +52,6 @@ export interface Counts {
 export interface Counted {
   readonly total?: number;
   readonly facets?: Partial<Record<Facet, FacetValue[]>>;
-  /** Whether a part of the county has other plans or prices. */
-  readonly needsZipCode?: boolean;
-  /** If there are no plans at all: the conditions that none meets even alone. */
-  readonly unmatched?: Condition[];
 }
 
 /** The name of a condition in a filter. */
@@ -74,7 +72,7 @@ export async function findPlans(
   search: Search,
   filter: PlanFilter,
   order: PlanOrder,
-  { after, ...bounds }: PageBounds & { readonly after: PlanPlace | undefined },
+  { after, ...bounds }: PlanPageBounds,
   counts: Counts,
 ): Promise<FoundPlans> {
   const { score, sort } = toOrder(order, filter);
@@ -87,10 +85,8 @@ export async function findPlans(
     ...(counts.facets.length > 0 && { aggs: countValues(counts.facets) }),
     _source: [...summaryFields],
   };
-  const [{ items, more, total, aggregations }, isDivided] = await Promise.all([
-    readHits<PlanSummary>(search, bounds, request),
-    after === undefined && findDivision(search, filter, bounds),
-  ]);
+  const hits = await readHits<PlanSummary>(search, bounds, request);
+  const { items, more } = hits;
   const ids = items.flatMap(({ _id: id }) => id ?? []);
   const prices =
     order.endsWith('serviceCopay') && ids.length > 0
@@ -99,43 +95,73 @@ export async function findPlans(
   const plans = items.flatMap(({ _source: plan, sort: place, inner_hits: inner }) => {
     if (plan === undefined) return [];
     const highlights = filter.q === undefined ? {} : { highlights: readHighlights(inner) };
-    const costs = filter.county && readCosts(filter.county, inner);
-    return [{ ...plan, ...readPrice(order, place), ...costs, ...prices?.get(plan.objectId), ...highlights }];
+    return [{ ...plan, ...readPrice(order, place), ...prices?.get(plan.objectId), ...highlights }];
   });
-  const isEmpty = after === undefined && plans.length === 0 && Object.values(filter).some(isGiven);
   return {
     items: plans,
     // Strings, numbers and null, by the fields of the sort.
     end: more ? (items.at(-1)?.sort as PlanPlace | undefined) : undefined,
-    counted: {
-      ...(counts.total && total !== undefined && { total }),
-      ...(counts.facets.length > 0 && {
-        facets: Object.fromEntries(counts.facets.map((facet) => [facet, readValues(aggregations?.[facet])])),
-      }),
-      ...(isDivided && { needsZipCode: true }),
-      ...(isEmpty && { unmatched: await findUnmatched(search, filter, bounds) }),
-    },
+    counted: readCounts(counts, hits),
   };
 }
 
-const isGiven = (value: unknown) => value !== undefined;
-
-/** Finds out whether plans are sold in a part of the county only, if the filter names no ZIP code in it. */
-async function findDivision(
+/** Finds the ids of at most `limit` plans, in any order. Throws like `findPlans`. */
+export async function findPlanIds(
   search: Search,
-  { org, county }: PlanFilter,
+  filter: PlanFilter,
+  bounds: PageBounds,
+  counts: Counts,
+): Promise<{ readonly ids: readonly string[]; readonly counted: Counted }> {
+  // Hits would each run the inner searches of `q`. `map` avoids numbering all ids of the index after each refresh.
+  const ids = {
+    terms: { field: 'objectId', size: Math.max(bounds.limit, 1), execution_hint: 'map' as const },
+  };
+  const hits = await readHits(
+    search,
+    { ...bounds, limit: 0 },
+    {
+      index: search.names.plans,
+      query: { bool: { filter: planClauses(filter) } },
+      track_total_hits: counts.total,
+      aggs: { ids, ...countValues(counts.facets) },
+      _source: false,
+    },
+  );
+  return {
+    ids: readValues(hits.aggregations?.['ids']).map(({ value }) => value),
+    counted: readCounts(counts, hits),
+  };
+}
+
+function readCounts(counts: Counts, { total, aggregations }: Hits<unknown>): Counted {
+  return {
+    ...(counts.total && total !== undefined && { total }),
+    ...(counts.facets.length > 0 && {
+      facets: Object.fromEntries(counts.facets.map((facet) => [facet, readValues(aggregations?.[facet])])),
+    }),
+  };
+}
+
+/** Finds out whether some plans are sold in only a part of the county. */
+export async function isDivided(
+  search: Search,
+  org: string | undefined,
+  county: string,
   bounds: PageBounds,
 ): Promise<boolean> {
-  if (county === undefined || county.zipCode !== undefined) return false;
-  const query = { bool: { filter: [...ofOrg(org), soldInPartOf(county.county)] } };
+  const query = { bool: { filter: [...ofOrg(org), soldInPartOf(county)] } };
   const request = { index: search.names.plans, query, terminate_after: 1, _source: false };
   return (await readHits(search, { ...bounds, limit: 1 }, request)).items.length > 0;
 }
 
 /** Finds the conditions that no plan meets even alone. Without any plan of the organisation, this is only `org`. */
-async function findUnmatched(search: Search, filter: PlanFilter, bounds: PageBounds): Promise<Condition[]> {
+export async function findUnmatched(
+  search: Search,
+  filter: PlanFilter,
+  bounds: PageBounds,
+): Promise<Condition[]> {
   const { org } = filter;
-  const names = (Object.keys(filter) as Condition[]).filter((name) => isGiven(filter[name]));
+  const names = (Object.keys(filter) as Condition[]).filter((name) => filter[name] !== undefined);
   const aggs = Object.fromEntries(
     ['org' as const, ...names].map((name) => {
       return [name, { filter: { bool: { filter: planClauses({ org, [name]: filter[name] }) } } }];

@@ -1,6 +1,5 @@
 import type { PlanFilter } from '../../es/lists/plan-filter.ts';
-import type { PlanOrder } from '../../es/lists/plan-order.ts';
-import { findPlans, type PlanPlace, type PlanSummary } from '../../es/lists/plans.ts';
+import type { PlanPlace, PlanSummary } from '../../es/lists/plans.ts';
 import { Failure } from '../../lib/failure.ts';
 import { toState } from '../../plan/states.ts';
 import { Json } from '../../routes/answer.ts';
@@ -11,12 +10,13 @@ import { readPlan } from '../../store/reads.ts';
 import { type Context, toCaller } from '../context.ts';
 import { decodeCursor, encodeCursor, toNext } from '../cursor.ts';
 import { acquireSlot } from '../limits.ts';
+import { findPage, isCost, type ListOrder, type Shopper } from '../lists/find-page.ts';
 import { decodeChangeToken, entityTag } from '../revision-names.ts';
 
 type PlanPage = components['schemas']['PlanPage'];
 
 /** Names the list to which a cursor belongs. */
-const toList = (order: PlanOrder) => `plans by ${order}`;
+const toList = (order: ListOrder) => `plans by ${order}`;
 
 /** Maximum number of whole plans in a page. */
 const maxWhole = 20;
@@ -35,9 +35,16 @@ export const listPlans: Handlers<Context>['listPlans'] = async (request, context
   const isForeign = filter.org !== undefined && filter.org !== org;
   // No plan of another organisation is visible.
   const visible = isForeign ? { objectId: [] } : filter;
+  const shopper = isForeign ? undefined : toShopper(given);
   const counts = { total: include.includes('total'), facets };
   const page = { after, limit, timeoutMs: context.searchTimeoutMs, signal };
-  const { items, end, counted } = await findPlans(context.search, { ...visible, org }, sort, page, counts);
+  const { items, end, counted } = await findPage(context, {
+    filter: { ...visible, org },
+    shopper,
+    order: sort,
+    page,
+    counts,
+  });
   const next = toNext('/v1/plans', query, end && encodeCursor(toList(sort), JSON.stringify(end)));
   const more = { ...counted, ...(isForeign && { unmatched: ['org' as const] }), ...next.members };
   const body = include.includes('plan')
@@ -51,19 +58,29 @@ type Given = Omit<Requests['listPlans']['query'], 'limit' | 'cursor' | 'sort' | 
 /** Converts the parameters to what plans have. A list may have commas, except of names. */
 function toFilter(query: Given): PlanFilter {
   const { planType, state, metalLevel, county, zipCode, age, tobaccoAge, premiumMax, ...given } = query;
-  const people = [
-    ...(age ?? []).map((each) => ({ age: each, usesTobacco: false })),
-    ...(tobaccoAge ?? []).map((each) => ({ age: each, usesTobacco: true })),
-  ];
-  const place = { zipCode, people, day: given.validOn, maxPremium: premiumMax };
   return {
     // Without a member of `PlanFilter`, a parameter would be ignored.
     ...(given satisfies { readonly [Name in Exclude<keyof typeof given, keyof PlanFilter>]: never }),
-    ...(county !== undefined && { county: { county, ...place } }),
     ...(planType !== undefined && { planType: [planType] }),
     ...(state !== undefined && { state: splitList('state', state).map(toCode) }),
     ...(metalLevel !== undefined && { metalLevel: splitList('metalLevel', metalLevel) }),
   };
+}
+
+function toShopper({
+  county,
+  zipCode,
+  validOn,
+  age = [],
+  tobaccoAge = [],
+  premiumMax,
+}: Given): Shopper | undefined {
+  if (county === undefined) return undefined;
+  const people = [
+    ...age.map((each) => ({ age: each })),
+    ...tobaccoAge.map((each) => ({ age: each, usesTobacco: true })),
+  ];
+  return { place: { county, zipCode, day: validOn }, people, premiumMax };
 }
 
 /** Maximum number of values in a list with commas. */
@@ -83,8 +100,6 @@ function toCode(state: string): string {
   throw new Failure('malformed-parameter', detail);
 }
 
-/** Orders by what a plan costs the people who ask. */
-const costs: readonly string[] = ['premium', 'yearWithoutCare', 'yearWithDiabetes', 'yearAtMost'];
 const maxPeople = 10;
 
 function refuseContradictions(query: Requests['listPlans']['query']): void {
@@ -100,7 +115,7 @@ function refuseContradictions(query: Requests['listPlans']['query']): void {
       county === undefined && (people > 0 || zipCode !== undefined),
       'Prices depend on the county: add county, such as county=48201.',
     ],
-    [costs.includes(sort) && people === 0, `To sort by ${sort}, add county and age.`],
+    [isCost(sort) && people === 0, `To sort by ${sort}, add county and age.`],
     [people > maxPeople, `A family has at most ${maxPeople} members here.`],
     [
       query.premiumMax !== undefined && people !== 1,
@@ -131,7 +146,7 @@ async function withPlans(
 const maxValueLength = 1_024;
 
 /** Returns the position in a cursor. Clients could forge one, so each value is checked. */
-function decodePlace(order: PlanOrder, cursor: string): PlanPlace {
+function decodePlace(order: ListOrder, cursor: string): PlanPlace {
   const position = parse(decodeCursor(toList(order), cursor, /^\[.{1,2048}\]$/su));
   const isById = order === 'objectId';
   const isByText = order.includes('plan');

@@ -1,0 +1,101 @@
+import type { PlanFilter } from '../../es/lists/plan-filter.ts';
+import type { PlanOrder } from '../../es/lists/plan-order.ts';
+import {
+  type Counted,
+  type Counts,
+  type FoundPlans,
+  findPlans,
+  findUnmatched,
+  isDivided,
+  type PlanPageBounds,
+} from '../../es/lists/plans.ts';
+import { type Cost, type Costs, costs, priceCounty } from '../../markets/price-county.ts';
+import type { Person } from '../../plan/household.ts';
+import { fromCents, toCents } from '../../plan/money.ts';
+import type { Place } from '../../plan/premium.ts';
+import type { Context } from '../context.ts';
+import { findPlansByCost } from './by-cost.ts';
+
+export type ListOrder = PlanOrder | Cost;
+
+export const isCost = (order: ListOrder): order is Cost => costs.some((cost) => cost === order);
+
+/** Who asks for prices, and where. */
+export interface Shopper {
+  readonly place: Place;
+  readonly people: readonly Person[];
+  /** In dollars. */
+  readonly premiumMax: number | undefined;
+}
+
+interface ListRequest {
+  readonly filter: PlanFilter;
+  readonly shopper: Shopper | undefined;
+  readonly order: ListOrder;
+  readonly page: PlanPageBounds;
+  readonly counts: Counts;
+}
+
+interface ListPage extends FoundPlans {
+  readonly counted: Counted & {
+    /** Whether a part of the county has other plans or prices. */
+    readonly needsZipCode?: boolean;
+    /** If there are no plans at all: the conditions that none meets even alone. */
+    readonly unmatched?: (keyof PlanFilter)[];
+  };
+}
+
+/** Finds a page of a list. Plans are priced in memory, and the index applies all other conditions. Throws `Failure`. */
+export async function findPage(context: Context, request: ListRequest): Promise<ListPage> {
+  const { search } = context;
+  const { filter, shopper, order, page, counts } = request;
+  const { after, ...bounds } = page;
+  const { priced, narrowed } = await narrow(context, filter, shopper, filter.planYear);
+  const mayNeedZipCode = after === undefined && shopper !== undefined && shopper.place.zipCode === undefined;
+  const [{ items, end, counted }, needsZipCode] = await Promise.all([
+    isCost(order)
+      ? findPlansByCost(search, narrowed, { cost: order, priced }, page, counts)
+      : findPlans(search, narrowed, order, page, counts),
+    mayNeedZipCode && isDivided(search, filter.org, shopper.place.county, bounds),
+  ]);
+  const hasConditions = Object.values(narrowed).some((value) => value !== undefined);
+  const isEmpty = after === undefined && items.length === 0 && hasConditions;
+  return {
+    items: items.map((item) => ({ ...item, ...toDollars(priced.get(item.objectId)) })),
+    end,
+    counted: {
+      ...counted,
+      ...(needsZipCode && { needsZipCode }),
+      ...(isEmpty && { unmatched: await explainEmpty(context, request) }),
+    },
+  };
+}
+
+/** Adds the shopper's conditions to a filter. */
+async function narrow(
+  { markets }: Context,
+  filter: PlanFilter,
+  shopper: Shopper | undefined,
+  planYears: readonly number[] | undefined,
+): Promise<{ readonly priced: ReadonlyMap<string, Costs>; readonly narrowed: PlanFilter }> {
+  if (shopper === undefined) return { priced: new Map(), narrowed: filter };
+  const { place, people, premiumMax } = shopper;
+  const priced = await priceCounty(await markets.openLatest(filter.org), place, people, planYears);
+  const county = [...priced.keys()];
+  if (premiumMax === undefined) return { priced, narrowed: { ...filter, county } };
+  const affordable = county.filter((id) => (priced.get(id)?.premium ?? 0) <= toCents(premiumMax));
+  return { priced, narrowed: { ...filter, county, premiumMax: affordable } };
+}
+
+async function explainEmpty(context: Context, { filter, shopper, page }: ListRequest) {
+  // Each condition is tried alone, so the county counts with all its years.
+  const { narrowed } = await narrow(context, filter, shopper, undefined);
+  const unmatched = await findUnmatched(context.search, narrowed, page);
+  return unmatched.filter((name) => name !== 'premiumMax' || !unmatched.includes('county'));
+}
+
+function toDollars(cents: Costs = {}): { [Name in Cost]?: number } {
+  const dollars: { [Name in Cost]?: number } = {};
+  for (const name of costs) if (cents[name] !== undefined) dollars[name] = fromCents(cents[name]);
+  return dollars;
+}

@@ -1,0 +1,44 @@
+import { type Person, toHousehold } from '../plan/household.ts';
+import { appliesAt, monthlyPremium, type Place } from '../plan/premium.ts';
+import { toListedCosts } from '../plan/rate-card.ts';
+import { maxCountyPlans, tooManyPlans } from './find-plans.ts';
+import type { MarketReader } from './market-reader.ts';
+
+/** What a household pays: a month, or a year with little or much care. */
+export const costs = ['premium', 'yearWithoutCare', 'yearWithDiabetes', 'yearAtMost'] as const;
+export type Cost = (typeof costs)[number];
+
+/** In cents. An amount is undefined if it is unknown. */
+export type Costs = { readonly [Name in Cost]?: number | undefined };
+
+/** Each year takes a load. */
+const maxYears = 50;
+
+/**
+ * Returns the plans that these people can buy at a place, with their costs; without people, all that are sold there.
+ * Throws `Failure`.
+ */
+export async function priceCounty(
+  markets: MarketReader,
+  place: Place,
+  people: readonly Person[],
+  planYears: readonly number[] | undefined,
+): Promise<ReadonlyMap<string, Costs>> {
+  const years = new Set(planYears ?? (await markets.years(place.county)));
+  if (years.size > maxYears) throw tooManyPlans();
+  const household = toHousehold(people);
+  const priced = new Map<string, Costs>();
+  for (const year of years) {
+    for (const { plan, rates } of await markets.cards(place.county, year)) {
+      if (people.length === 0) {
+        if (rates.some((each) => appliesAt(each, place))) priced.set(plan.objectId, {});
+        continue;
+      }
+      const premium = monthlyPremium(rates, place, household);
+      if (typeof premium !== 'number') continue;
+      priced.set(plan.objectId, { premium, ...toListedCosts(plan, premium, people.length) });
+    }
+    if (priced.size > maxCountyPlans) throw tooManyPlans();
+  }
+  return priced;
+}

@@ -1,0 +1,257 @@
+import { expect, test } from 'bun:test';
+import { commit } from '../../src/store/commit.ts';
+import { readPlan } from '../../src/store/reads.ts';
+import { everyone, request } from '../store/own-store.ts';
+import { send } from '../support/indices.ts';
+import { scrape } from '../support/metrics.ts';
+import { startPlanbase, waitMs } from '../support/own-planbase.ts';
+import { authorize, call, until } from '../support/planbase.ts';
+import { listIds, planNumber, unique } from '../support/plans.ts';
+import { startRedis } from '../support/redis.ts';
+import { expectFinished, startRebuild } from './rebuilds.ts';
+
+/* Markets in memory stay whole and current. One API process writes, and another quotes. */
+const planbase = await startPlanbase();
+const { redis } = planbase.redis.store;
+let reader = await planbase.start('api');
+const [harris, dallas] = ['48201', '48113'];
+
+/** An organization of its own. Its quotes send the token of its last write. */
+async function openOrg() {
+  const org = `${crypto.randomUUID()}.example`;
+  const authorization = await authorize({ org });
+  const headers = { ...authorization };
+  const write = async (method: string, path: string, body?: object, conditions = {}) => {
+    const base = planbase.roles.api.url;
+    const response = await call(method, path, { base, body, headers: { ...authorization, ...conditions } });
+    expect(response.status).toBeLessThan(300);
+    headers['change-token'] = response.headers.get('change-token');
+  };
+  const toPremiums = (price: number, counties: string[]) => [
+    { ratingArea: 1, counties, prices: { 0: price } },
+  ];
+  const post = (more = {}, base = reader.url) =>
+    call('POST', '/v1/quotes', {
+      base,
+      headers,
+      body: { county: harris, income: 30000, people: [{ age: 40 }], ...more },
+    });
+  const quote = async (more = {}, base = reader.url) => (await post(more, base)).json();
+  return {
+    org,
+    headers,
+    post,
+    quote,
+    premiums: async (more = {}, base = reader.url) =>
+      (await quote(more, base)).items.map(({ premium }) => premium),
+    async create(price: number, counties = [harris], planYear = 2026) {
+      const plan = JSON.parse(JSON.stringify(planNumber(unique())).replaceAll('example.com', org));
+      await write('POST', '/v1/plans', {
+        ...plan,
+        planYear,
+        metalLevel: 'Silver',
+        ehbShare: 1,
+        premiums: toPremiums(price, counties),
+      });
+      return plan.objectId;
+    },
+    change: (id: string, price: number, counties = [harris]) =>
+      write(
+        'PATCH',
+        `/v1/plans/${id}`,
+        { premiums: toPremiums(price, counties) },
+        { 'if-match': '*', 'content-type': 'application/merge-patch+json' },
+      ),
+    remove: (id: string) => write('DELETE', `/v1/plans/${id}`, undefined, { 'if-match': '*' }),
+    declare: (objectIds: string[], counties?: string[]) =>
+      write('PATCH', '/v1/markets/TX/2026', { benchmarkPlans: [{ kind: 'silver', objectIds, counties }] }),
+  };
+}
+
+const countLoads = async (url = reader.url) => (await scrape(url)).value('planbase_market_loads_total');
+
+test('a quote has each confirmed change, without loading the market again', async () => {
+  const { create, change, remove, premiums } = await openOrg();
+  const id = await create(500, [harris, dallas]);
+  expect([await premiums(), await premiums({ county: dallas })]).toEqual([[500], [500]]);
+  const loads = await countLoads();
+  for (let price = 501; price < 520; price++) {
+    await change(id, price, [harris, dallas]);
+    expect([await premiums(), await premiums({ county: dallas })]).toEqual([[price], [price]]);
+  }
+  const other = await create(400);
+  await change(id, 600, [dallas]);
+  expect([await premiums(), await premiums({ county: dallas })]).toEqual([[400], [600]]);
+  await remove(other);
+  expect(await premiums({ planYear: 2026 })).toEqual([]);
+  expect(await countLoads()).toBe(loads);
+
+  await create(700, [dallas], 2027);
+  expect(await premiums({ county: dallas })).toEqual([700]);
+});
+
+test('a process quotes its own writes without a token, and refuses a token that no write has had', async () => {
+  const { create, change, declare, quote, post, headers } = await openOrg();
+  const id = await create(500);
+  for (let price = 501; price < 510; price++) {
+    await change(id, price);
+    await declare(price % 2 === 0 ? [id] : [id, 'never-stored']);
+    delete headers['change-token'];
+    const { items, subsidy } = await quote({}, planbase.roles.api.url);
+    expect([items[0].premium, subsidy.status]).toEqual([
+      price,
+      price % 2 === 0 ? 'estimated' : 'no-benchmark',
+    ]);
+  }
+  headers['change-token'] = '9000000000000000';
+  expect((await post()).status).toBe(400);
+});
+
+test.each([
+  ['a county', [harris]],
+  ['the whole state', undefined],
+])('a deleted plan that is declared for %s ends the credit', async (_, counties) => {
+  const { create, remove, declare, quote } = await openOrg();
+  const ids = [await create(500), await create(520), await create(540)];
+  if (counties === undefined) ids.push(await create(100, [dallas]));
+  await declare(ids, counties);
+  expect((await quote()).subsidy).toMatchObject({ status: 'estimated', benchmark: 520 });
+  await remove(ids.at(-1));
+  expect((await quote()).subsidy).toMatchObject({ status: 'no-benchmark', reason: 'missing-plan' });
+});
+
+test('a first quote is whole while the index is behind', async () => {
+  const { create, change, remove, premiums } = await openOrg();
+  const [moved, deleted] = [await create(100, [dallas]), await create(200), await create(300)];
+  await planbase.untilAtRest();
+  await planbase.roles['search-consumer'].stop();
+  try {
+    await change(moved, 110);
+    await remove(deleted);
+    await create(400);
+    expect([await premiums(), await premiums({ county: dallas })]).toEqual([[110, 300, 400], []]);
+  } finally {
+    await planbase.replace('search-consumer');
+  }
+  await planbase.untilAtRest();
+});
+
+test('a first quote has a plan that the index has rejected', async () => {
+  const { org, create, remove, premiums } = await openOrg();
+  const objectId = await create(500);
+  await planbase.untilAtRest();
+  // The API would refuse this date.
+  const stored = await readPlan(planbase.redis.store, everyone, objectId);
+  const plan = { ...JSON.parse(stored.body.replace(harris, dallas)), creationDate: 'never' };
+  const write = {
+    operation: 'replace',
+    upsert: true,
+    org,
+    objects: listIds(plan),
+    body: JSON.stringify(plan),
+  } as const;
+  await commit(planbase.redis.store, request(objectId, write), waitMs);
+  await planbase.untilState(plan, 'failed');
+  expect([await premiums(), await premiums({ county: dallas })]).toEqual([[], [500]]);
+  await remove(objectId);
+});
+
+test('a load is whole while plans change', async () => {
+  const { create, change, premiums } = await openOrg();
+  const counties = Array.from({ length: 20 }, (_, index) => `${48_001 + 2 * index}`);
+  const ids = [await create(1, counties), await create(1, counties), await create(1, counties)];
+  for (const [index, county] of counties.entries()) {
+    await Promise.all([premiums({ county }), ...ids.map((id) => change(id, index + 2, counties))]);
+  }
+  await create(99, counties);
+  for (const county of counties) expect(await premiums({ county })).toEqual([21, 21, 21, 99]);
+});
+
+test('the organization with the most memory loses its markets first', async () => {
+  const limit = 40_000;
+  const { url, stop } = await planbase.start('api', { MARKET_BYTES: `${limit}` });
+  const [small, large] = [await openOrg(), await openOrg()];
+  const counties = Array.from({ length: 40 }, (_, index) => `${48_001 + 2 * index}`);
+  await small.create(300);
+  await large.create(500, counties);
+  expect(await small.premiums({}, url)).toEqual([300]);
+  for (const county of [...counties, counties[0]])
+    expect(await large.premiums({ county }, url)).toEqual([500]);
+  const metrics = await scrape(url);
+  expect(metrics.value('planbase_market_evictions_total')).toBeGreaterThan(0);
+  expect(metrics.value('planbase_market_bytes')).toBeLessThanOrEqual(limit);
+  expect(await small.premiums({}, url)).toEqual([300]);
+  expect(await countLoads(url)).toBe(metrics.value('planbase_market_loads_total'));
+  await stop();
+});
+
+/** Writes and trims the stream while the quoting process is frozen. */
+async function skipChanges(write: () => Promise<void>): Promise<void> {
+  reader.signal('SIGSTOP');
+  try {
+    await write();
+    await planbase.untilAtRest();
+    await redis.xtrim(planbase.names.changes, 'MAXLEN', 1);
+  } finally {
+    reader.signal('SIGCONT');
+  }
+}
+
+/** Replaces Redis by one at the same address that has its data from a replica. */
+async function failOver(): Promise<void> {
+  const options = ['--repl-diskless-sync-delay', '0', '--replica-serve-stale-data', 'no'];
+  const follow = (url: string) => [...options, '--replicaof', '127.0.0.1', new URL(url).port];
+  const promote = async ({ store }) => {
+    await until('the replica has the data', waitMs, async () =>
+      (await store.redis.info('replication')).includes('master_link_status:up'),
+    );
+    await store.redis.replicaof('NO', 'ONE');
+  };
+  const { url } = planbase.redis;
+  await redis.config('SET', 'repl-diskless-sync-delay', '0');
+  const replica = await startRedis(undefined, planbase.names, follow(url));
+  await promote(replica);
+  await planbase.redis.stop();
+  await promote(await startRedis(Number(new URL(url).port), planbase.names, follow(replica.url)));
+}
+
+const events = {
+  'a rebuild': async () => expectFinished(planbase, await startRebuild(planbase)),
+  'the loss of the index': async () => send('DELETE', `/${await planbase.index()}`),
+  'a restart': async () => {
+    await reader.stop();
+    reader = await planbase.start('api');
+  },
+  'a failover': failOver,
+};
+
+test('quotes are right after a gap in the stream', async () => {
+  const { create, change, premiums } = await openOrg();
+  const [first, second] = [await create(500), await create(600)];
+  expect(await premiums()).toEqual([500, 600]);
+  await skipChanges(async () => {
+    // A read that is already waiting in Redis gets the first change.
+    for (const price of [510, 520]) await change(first, price);
+    await change(second, 620);
+  });
+  expect(await premiums()).toEqual([520, 620]);
+});
+
+test.each(Object.keys(events))('quotes are right after %s', async (name) => {
+  const { create, change, declare, post, premiums } = await openOrg();
+  const ids = [await create(500, [harris, dallas]), await create(600, [harris, dallas])];
+  await declare(ids);
+  expect(await premiums()).toEqual([500, 600]);
+  await planbase.untilAtRest();
+  await events[name]();
+
+  // The first answer counts. Nobody has asked for this county yet.
+  let response: Response;
+  await until('a quote is answered', waitMs, async () => {
+    response = await post({ county: dallas });
+    return response.status !== 503;
+  });
+  expect(await response.json()).toMatchObject({ total: 2, subsidy: { benchmark: 600 } });
+  await change(ids[0], 700);
+  expect(await premiums()).toEqual([600, 700]);
+});
