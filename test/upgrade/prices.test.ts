@@ -18,8 +18,12 @@ test('lists and quotes are right before, while and after an index with rates is 
       );
       const body = { org, county: '48201', effectiveDate: '2026-01-01', people: [{ age: 40 }] };
       const quote = await request(base, 'POST', '/v1/quotes', body);
-      const items = [{ objectId: 'has-benefits', premium: 511.46 }];
-      expect([await list.json(), await quote.json()]).toMatchObject([{ items }, { items }]);
+      for (const response of [list, quote]) {
+        const { items } = await response.json();
+        expect(items.slice(1).map(({ premium }) => premium)).toEqual([
+          407.36, 423.53, 511.46, 513.95, 538.42,
+        ]);
+      }
     }
   };
   await expectPrices();
