@@ -102,7 +102,15 @@ function toSeries({ _org, planYear, state, issuer, attributes }: Plan): string |
   return JSON.stringify([_org, planYear, state, issuer, attributes?.['source']]);
 }
 
-function summarize({ objectId, planYear, state, market, attributes }: Plan): StoredPlan {
+function summarize({
+  objectId,
+  planYear,
+  state,
+  market,
+  metalLevel,
+  offeredTo,
+  attributes,
+}: Plan): StoredPlan {
   // Absent properties are undefined here, which readers treat alike.
-  return { objectId, planYear, state, market, attributes } as StoredPlan;
+  return { objectId, planYear, state, market, metalLevel, offeredTo, attributes } as StoredPlan;
 }

@@ -21,7 +21,10 @@ export interface Layout {
 }
 
 /** What finds the rates of a stored plan. */
-export type StoredPlan = Pick<Plan, 'objectId' | 'planYear' | 'state' | 'market' | 'attributes'>;
+export type StoredPlan = Pick<
+  Plan,
+  'objectId' | 'planYear' | 'state' | 'market' | 'metalLevel' | 'offeredTo' | 'attributes'
+>;
 
 export interface ReadOptions {
   readonly org: string;

@@ -27,6 +27,8 @@ function readMarket(text: string): Seller['market'] | undefined {
  * group market, and for medical and dental plans.
  */
 export class IssuerIndex<Value> {
+  /** The states that the file has rows for. */
+  readonly states = new Set<string>();
   readonly #entries = new Map<string, Entry<Value>[]>();
   readonly #idColumn: string;
   readonly #create: () => Value;
@@ -47,6 +49,7 @@ export class IssuerIndex<Value> {
     if (planYear === undefined || state === undefined || issuer === undefined || id === undefined)
       return undefined;
     if (market.kind === 'unreadable' || dental.kind === 'unreadable') return undefined;
+    this.states.add(state);
     const entries = getOrAdd(this.#entries, `${planYear} ${state} ${issuer} ${id}`, () => []);
     const known = entries.find((each) => each.market === market.value && each.isDental === dental.value);
     const entry = known ?? { market: market.value, isDental: dental.value, value: this.#create() };

@@ -7,8 +7,16 @@ import { CmsColumns, listNames, normalize } from './columns.ts';
  * one of the columns in `needs`, plans would be wrong.
  */
 const kinds = [
-  { name: 'Benefits and Cost Sharing', marks: ['PlanId', 'BenefitName'], needs: ['IsCovered'] },
-  { name: 'Rate', marks: ['PlanId', 'IndividualRate'], needs: ['BusinessYear', 'RatingAreaId', 'Age'] },
+  {
+    name: 'Benefits and Cost Sharing',
+    marks: ['PlanId', 'BenefitName or IsCovered'],
+    needs: ['BenefitName', 'IsCovered'],
+  },
+  {
+    name: 'Rate',
+    marks: ['PlanId', 'IndividualRate or RateEffectiveDate'],
+    needs: ['BusinessYear', 'RatingAreaId', 'Age', 'IndividualRate'],
+  },
   {
     name: 'Service Area',
     marks: ['ServiceAreaId', 'CoverEntireState'],

@@ -4,7 +4,7 @@ import { toObjectId } from '../../plan/id.ts';
 import { type BenefitDraft, makePlan, present } from '../../plan/make.ts';
 import type { Item, ListedPlan, Listing, ReadOptions } from '../layout.ts';
 import { readYear } from '../sheets/cells.ts';
-import type { UnreadableCell } from '../sheets/row.ts';
+import type { Place, UnreadableCell } from '../sheets/row.ts';
 import { type StatedPlan, stateWholePlan } from '../stated-plan.ts';
 import { applyCaps, Benefits } from './benefits.ts';
 import type { CmsFiles } from './choose-files.ts';
@@ -17,6 +17,7 @@ import { type Reader, type States, visitRows } from './rows.ts';
 import { getOrAdd, readName } from './values.ts';
 
 interface OpenPlan extends CmsPlan {
+  readonly place: Place;
   readonly benefits: BenefitDraft[];
   readonly cells: UnreadableCell[];
 }
@@ -48,14 +49,14 @@ export async function* readPlans(
 
 async function* readAttributes(file: CmsFile, states: States): Reader<OpenPlans> {
   const plans = new Map<string, OpenPlan[]>();
-  yield* visitRows(file, states, (row, _, cells) => {
+  yield* visitRows(file, states, (row, { place }, cells) => {
     const id = row.require('PlanId', readName);
     if (id === undefined) return;
     const plan = readPlan(row, id);
     const years = getOrAdd(plans, id, () => []);
     if (years.some(({ planYear }) => planYear === plan.planYear))
       row.unreadable('PlanId', 'is in an earlier row too, which counts');
-    else years.push({ ...plan, benefits: [], cells: cells.splice(0) });
+    else years.push({ ...plan, place, benefits: [], cells: cells.splice(0) });
   });
   return plans;
 }
@@ -99,7 +100,7 @@ function toStatedPlan(
   premiums: CmsPremiums | undefined,
   networks: Networks | undefined,
 ): StatedPlan {
-  const { id, draft, rated, caps } = open;
+  const { id, draft, rated, caps, place } = open;
   const found = (rated && premiums?.find(rated)) ?? [];
   const cells = open.cells.map((cell) => ({ ...cell, plan: id }));
   const state = (providerDirectory: string | undefined) => {
@@ -111,7 +112,15 @@ function toStatedPlan(
         documents: { ...draft.documents, ...present({ providerDirectory }) },
         costs: { ...draft.costs, ...(found.length > 0 && { premiums: found }) },
       });
-    return stateWholePlan({ org, id, planYear: String(open.planYear ?? ''), plan, hasBenefits, cells });
+    return stateWholePlan({
+      org,
+      id,
+      planYear: String(open.planYear ?? ''),
+      plan,
+      hasBenefits,
+      cells,
+      place,
+    });
   };
   const [network] = (rated && networks?.find(rated, draft?.attributes['networkId'])) ?? [];
   const stated = state(network?.directory);

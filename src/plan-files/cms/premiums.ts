@@ -52,8 +52,9 @@ export class CmsPremiums {
   }
 
   static async *read(files: PremiumFiles, states: States, gaps: Gaps): Reader<CmsPremiums> {
-    const ratingAreas = yield* readRatingAreas(files.ratingAreas, states);
     const serviceAreas = yield* readServiceAreas(files.serviceAreas, states);
+    // A table of the whole country may have faults in states that do not matter.
+    const ratingAreas = yield* readRatingAreas(files.ratingAreas, serviceAreas.states);
     const rates = yield* readRates(files.rates, states);
     return new CmsPremiums(files, gaps, ratingAreas, serviceAreas, rates);
   }

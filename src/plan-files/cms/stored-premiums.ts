@@ -22,6 +22,7 @@ export async function* readStoredPremiums(
   const gaps = new Gaps();
   const premiums = yield* CmsPremiums.read(files, states, gaps);
   const plans: StoredPlan[] = await Array.fromAsync(stored);
+  const place = { file: files.rates.table.file, row: 0 };
   // An export has the plans that were changed last at its end. An interrupted import would then continue behind others.
   for (const plan of plans.sort((a, b) => (a.objectId < b.objectId ? -1 : 1))) {
     const hiosPlanId = plan.attributes?.['hiosPlanId'];
@@ -32,7 +33,7 @@ export async function* readStoredPremiums(
     const [id, planYear] = [rated.standardId, String(rated.planYear)];
     yield {
       kind: 'plan',
-      plan: statePremiums(plan.objectId, { id, planYear, revision: undefined, premiums: found, cells: [] }),
+      plan: statePremiums(plan.objectId, { id, planYear, premiums: found, cells: [], place }),
     };
   }
   premiums.accountForRates('whose plan is not stored');

@@ -4,8 +4,11 @@ import { states, toState } from '../../plan/states.ts';
 import { readCounty, saysNothing } from '../sheets/cells.ts';
 import type { Row } from '../sheets/row.ts';
 
-/** Takes any text but a placeholder such as `N/A`. */
-export const readName = (text: string): string | undefined => (saysNothing(text) ? undefined : text);
+/** Reads one line of text. A placeholder such as `N/A` is none. */
+export function readName(text: string): string | undefined {
+  const line = text.replaceAll(/[\t\r\n]+/g, ' ');
+  return saysNothing(line) || /\p{Cc}/u.test(line) ? undefined : line;
+}
 
 export const readState = (text: string): string | undefined =>
   Object.hasOwn(states, text) ? text : toState(text);

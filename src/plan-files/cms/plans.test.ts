@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { convertFiles } from '../convert.fixture.ts';
+import { convertFiles, readStated } from '../convert.fixture.ts';
 
 /** Converts the files, and returns what the command prints about them. */
 async function convert(...contents: readonly (string | Uint8Array)[]) {
@@ -62,11 +62,6 @@ test('joins the two files, whose rows may have any order', async () => {
   );
   expect(plans).toMatchObject([
     {
-      objectId: 'example.com:99990WY0010002-04:2026',
-      attributes: { variant: '04' },
-      benefits: [{ code: 'acupuncture', covered: false }],
-    },
-    {
       objectId: 'example.com:99990WY0010001-01:2026',
       planName: 'Example Peak',
       market: 'Small Group',
@@ -90,11 +85,16 @@ test('joins the two files, whose rows may have any order', async () => {
       ],
       attributes: { source: 'cms-puf', hiosPlanId: '99990WY0010001-01', variant: '01' },
     },
+    {
+      objectId: 'example.com:99990WY0010002-04:2026',
+      attributes: { variant: '04' },
+      benefits: [{ code: 'acupuncture', covered: false }],
+    },
   ]);
   expect(said).toEqual([
+    'benefits.csv row 4, IsCovered: "Maybe" is not a known form (plan 99990WY0010001-01).',
     'attributes.csv row 3, PlanExpirationDate: "2/30/2027" is no day: write days as 2026-01-31 (plan 99990WY0010002-04).',
     'attributes.csv row 3, URLForSummaryofBenefitsCoverage: "www.example.com" is not a known form (plan 99990WY0010002-04).',
-    'benefits.csv row 4, IsCovered: "Maybe" is not a known form (plan 99990WY0010001-01).',
   ]);
 });
 
@@ -102,10 +102,6 @@ test('puts each column in its place', async () => {
   const attributes = {
     variation: 'CSRVariationType',
     designType: 'PlanDesignType',
-    dentalOnly: 'DentalOnlyPlan',
-    hsaEligible: 'IsHSAEligible',
-    nationalNetwork: 'NationalNetwork',
-    referralRequired: 'IsReferralRequiredForSpecialist',
     firstTierUse: 'FirstTierUtilization',
     networkId: 'NetworkId',
     serviceAreaId: 'ServiceAreaId',
@@ -123,6 +119,10 @@ test('puts each column in its place', async () => {
       ...plan,
       ...Object.fromEntries(Object.values(attributes).map((column) => [column, column])),
       ...Object.fromEntries([...toCase('aBaby', '$1'), ...toCase('Simplefracture', '$2')]),
+      DentalOnlyPlan: 'false',
+      IsHSAEligible: 'TRUE',
+      NationalNetwork: 'No',
+      IsReferralRequiredForSpecialist: 'y',
       URLForSummaryofBenefitsCoverage: documents.sbc,
       PlanBrochure: documents.brochure,
       FormularyURL: documents.formulary,
@@ -148,7 +148,13 @@ test('puts each column in its place', async () => {
       validTo: '2026-12-31',
       birthCost: 4,
       fractureCost: 8,
-      attributes,
+      attributes: {
+        ...attributes,
+        dentalOnly: 'No',
+        hsaEligible: 'Yes',
+        nationalNetwork: 'No',
+        referralRequired: 'Yes',
+      },
       documents,
       planCostShares: {
         deductible: 6000,
@@ -286,6 +292,7 @@ test.each([
   [
     'the limit of a dental plan',
     {
+      DentalOnlyPlan: 'Yes',
       MedicalDrugMaximumOutofPocketIntegrated: '',
       TEHBInnTier1IndividualMOOP: '',
       MEHBInnTier1IndividualMOOP: '$450',
@@ -306,11 +313,11 @@ test('says once which plans and benefits do not fit together', async () => {
     toTable(benefit, { ...benefit, PlanId: '99990WY0010009-01' }),
   );
   expect(plans).toHaveLength(4);
-  expect(plans.at(-1)).toMatchObject({ metalLevel: 'Gold', benefits: [{ code: 'primary-care' }] });
+  expect(plans[0]).toMatchObject({ metalLevel: 'Gold', benefits: [{ code: 'primary-care' }] });
   expect(said).toEqual([
-    'attributes.csv row 3, PlanId: "99990WY0010001-01" has several rows, of which the first is used (plans: 1).',
-    'attributes.csv row 4, PlanId: "99990WY0010002-01" has no benefits in benefits.csv (plans: 3).',
-    'benefits.csv row 3, PlanId: "99990WY0010009-01" is not in attributes.csv, so its benefits are left out (plans: 1).',
+    'attributes.csv row 3, PlanId: "99990WY0010001-01" is in an earlier row too, which counts.',
+    'Benefits in benefits.csv whose plan is not in the Plan Attributes file (1): 99990WY0010009-01.',
+    'Plans without benefits in benefits.csv (3): 99990WY0010002-01; 99990WY0010003-01; 99990WY0010004-01.',
   ]);
 });
 
@@ -327,29 +334,131 @@ test('keeps the years of a file apart', async () => {
   expect(said).toEqual([]);
 });
 
-test('names files of CMS that do not make plans, and missing columns', async () => {
+test('names files that do not make plans, and missing or repeated columns', async () => {
   const others = {
     Rate: 'BusinessYear,PlanId,RatingAreaId,Age,IndividualRate',
     Network: 'BusinessYear,NetworkName,NetworkId',
     'Business Rules': 'IssuerId,StandardComponentId,AgeDeterminationRule',
-    'Plan ID Crosswalk': 'State,PlanID_2025,CrosswalkLevel,ReasonForCrosswalk,PlanID_2026',
+    landscape: 'State Code,FIPS County Code,Plan ID (Standard Component),Rating Area',
     'Plan Attributes': toTable(plan),
   };
-  for (const [name, text] of Object.entries(others)) {
-    await expect(convert(text)).rejects.toThrow(`attributes.csv is the ${name} file of CMS.`);
-  }
-  await expect(convert(toTable(plan), toTable(benefit), others.Rate)).rejects.toThrow(
-    'other.csv is the Rate',
-  );
+  for (const [name, text] of Object.entries(others))
+    await expect(convert(text)).rejects.toThrow(`attributes.csv is the ${name} file.`);
+  await expect(convert(toTable(plan), toTable(benefit), others.Rate)).rejects.toThrow('three files together');
   await expect(convert(toTable(benefit))).rejects.toThrow('Plans need two files together');
   await expect(convert(toTable(plan), toTable(benefit), toTable(plan))).rejects.toThrow(
     'one file of each kind',
-  );
-  await expect(convert(toTable(plan), toTable(benefit), others.Network)).rejects.toThrow(
-    'An import takes these',
   );
   const { IsCovered, ...uncertain } = benefit;
   await expect(convert(toTable(plan), toTable(uncertain))).rejects.toThrow(
     'benefits.csv lacks the column IsCovered.',
   );
+  await expect(convert(toTable(plan), toTable({ ...benefit, 'IS COVERED': 'No' }))).rejects.toThrow(
+    'benefits.csv has two columns named IS COVERED.',
+  );
+});
+
+test.each(['N/A', '-', 'None'])('names %s where a benefit must be covered or not', async (IsCovered) => {
+  const { said } = await convert(toTable(plan), toTable(benefit, { ...acupuncture, IsCovered }));
+  expect(said).toEqual([expect.stringContaining(`row 3, IsCovered: "${IsCovered}"`)]);
+});
+
+test('does not take a blank deductible for 0', async () => {
+  const { plans, said } = await convert(
+    toTable({ ...plan, MEHBDedInnTier1Individual: '' }),
+    toTable(benefit),
+  );
+  expect([plans, said]).toEqual([[], [expect.stringContaining('MEHBDedInnTier1Individual: is empty')]]);
+});
+
+test('reads day-first dates and decimal commas', async () => {
+  const european = {
+    PlanEffectiveDate: '1/4/2026',
+    PlanExpirationDate: '31/12/2026',
+    DEHBDedInnTier1Individual: '500,00',
+  };
+  const amounts = { MEHBDedInnTier1Individual: '6.000', TEHBInnTier1IndividualMOOP: '9.200' };
+  const saved = await convert(
+    toTable({ ...plan, ...european, ...amounts, BusinessYear: '2026.0', StateCode: 'wy' }),
+    toTable(benefit),
+  );
+  expect(saved).toEqual(await convert(toTable(plan), toTable(benefit)));
+});
+
+const dentalShare = (year: string, share: string) => ({
+  BusinessYear: year,
+  DentalOnlyPlan: 'Yes',
+  EHBPediatricDentalApportionmentQuantity: share,
+});
+test.each([
+  [{ EHBPercentTotalPremium: '0.9631' }, 0.9631],
+  [{ 'EHB PERCENT PREMIUM': '100%' }, 1],
+  [dentalShare('2026', '0.6'), 0.6],
+  [dentalShare('2026', '$1.00'), undefined],
+  [dentalShare('2015', '0.95'), undefined],
+])('the EHB share of %j is %p', async (columns, share) => {
+  const { plans, said } = await convert(toTable({ ...plan, ...columns }), toTable(benefit));
+  expect([plans.map(({ ehbShare }) => ehbShare), said]).toEqual([[share], []]);
+});
+
+test.each([
+  [{ MEHBDedInnTier1FamilyPerPerson: '$6000 per person' }, undefined],
+  [{ MEHBDedInnTier1FamilyPerPerson: '$7000 per person' }, 7000],
+  [{ MEHBDedInnTier1FamilyPerPerson: 'per person not applicable' }, 12000],
+  [{ MEHBDedInnTier1FamilyPerGroup: '', MEHBDedInnTier1Family: '$7000 per person | $9000 per group' }, 7000],
+  [{ MEHBDedInnTier1FamilyPerGroup: '', MEHBDedInnTier1Family: '$9,000' }, undefined],
+])('the family deductible per person of %j is %p', async (columns, amount) => {
+  const { plans } = await convert(toTable({ ...plan, ...columns }), toTable(benefit));
+  expect(plans.map(({ planCostShares }) => planCostShares.familyDeductiblePerPerson)).toEqual([amount]);
+});
+
+test('gives caps to their benefits, and not to the same benefits of other plans', async () => {
+  const capped = {
+    ...plan,
+    ChildOnlyOffering: 'Allows Child-Only',
+    BeginPrimaryCareCostSharingAfterNumberOfVisits: '2',
+    BeginPrimaryCareDeductibleCoinsuranceAfterNumberOfCopays: '3.0',
+    InpatientCopaymentMaximumDays: '5',
+    'SPECIALITY DRUG MAXIMUM COINSURANCE': '$250',
+  };
+  const other = { ...plan, PlanId: '99990WY0010002-01', InpatientCopaymentMaximumDays: '0' };
+  const names = ['Inpatient Hospital Services (e.g., Hospital Stay)', benefit.BenefitName, 'Specialty Drugs'];
+  const rows = [plan, other].flatMap(({ PlanId }) =>
+    names.map((BenefitName, at) => ({
+      ...benefit,
+      PlanId,
+      BenefitName,
+      IsExclFromInnMOOP: at === 2 ? 'Yes' : 'No',
+    })),
+  );
+  const { plans, said } = await convert(toTable(capped, other), toTable(...rows));
+  expect(said).toEqual([]);
+  expect(plans[0]).toMatchObject({
+    offeredTo: 'children',
+    benefits: [
+      { maxCopayDays: 5 },
+      { freeVisits: 2, copayVisits: 3 },
+      { maxCoinsurance: 250, isExcludedFromOutOfPocketLimit: true },
+    ],
+  });
+  expect(JSON.stringify(plans[1])).not.toMatch(/offeredTo|Visits|maxCo/);
+});
+
+test('links the provider directory of the right market, and keeps it without the Network file', async () => {
+  const files = [toTable({ ...plan, NetworkId: 'WYN001' }), toTable(benefit)];
+  const network = {
+    BusinessYear: '2026',
+    StateCode: 'WY',
+    IssuerId: '99990',
+    NetworkName: 'Peak',
+    NetworkId: 'WYN001',
+  };
+  const networks = toTable(
+    { ...network, MarketCoverage: 'Individual', NetworkURL: 'https://a.example/individual' },
+    { ...network, MarketCoverage: 'SHOP (Small Group)', NetworkURL: 'https://a.example/group' },
+  );
+  const [stored] = (await convert(...files, networks)).plans;
+  expect(stored?.documents).toEqual({ providerDirectory: 'https://a.example/group' });
+  const [stated] = await readStated(files.map((text) => new File([text], 'file.csv')));
+  expect(stated?.convert(stored).plan?.documents).toEqual(stored?.documents);
 });
