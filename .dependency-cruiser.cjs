@@ -16,22 +16,14 @@ const never = (name, from, to) => ({
   to: { path: to },
 });
 
-/** Files that are still part of a circle of types. This list may only shrink. */
-const inTypeCircles = ['src/es/lists/plan-filter.ts'];
-
 module.exports = {
   forbidden: [
     {
       name: 'no-circular',
+      comment: 'not even of types',
       severity: 'error',
       from: {},
-      to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
-    },
-    {
-      name: 'no-circular-types',
-      severity: 'error',
-      from: {},
-      to: { circular: true, viaOnly: { pathNot: inTypeCircles.join('|') } },
+      to: { circular: true },
     },
     {
       name: 'nothing-unresolved',
@@ -126,7 +118,7 @@ module.exports = {
       to: {
         path: '^(src/|node:)|^[a-z_/]+$',
         pathNot:
-          '^src/(plan-files/|plan/|json/|lib/(explained-error|error-reason)\\.ts$|routes/generated/types\\.ts$)',
+          '^src/(plan-files/|plan/|json/|places/counties\\.ts$|lib/(explained-error|error-reason)\\.ts$|routes/generated/types\\.ts$)',
       },
     },
     {
@@ -143,12 +135,7 @@ module.exports = {
     never('clients-know-no-engine', '^src/(plan-files|explore)/', '^src/(handlers|store|es|markets)/'),
     never('sheets-know-no-layout', '^src/plan-files/sheets/', '^src/plan-files/(cms|table)/'),
     never('plan-files-know-no-page', '^src/plan-files/', '^src/explore/'),
-    // describe.ts still formats prices with plan-files.
-    never(
-      'plan-is-pure',
-      '^src/plan/(?!describe\\.ts)',
-      '^(?!src/(plan/|json/|routes/generated/types\\.ts$))',
-    ),
+    never('plan-is-pure', '^src/plan/', '^(?!src/(plan/|json/|routes/generated/types\\.ts$))'),
     {
       name: 'model-stands-alone',
       comment: 'the model tells what the code should do; it takes nothing from it',

@@ -10,11 +10,17 @@ import {
   typeBeginsWith,
 } from './clauses.ts';
 import { planHas } from './plan-names.ts';
-import { hasService, range, selectedBenefit, selectedService, selectedShares } from './service-filter.ts';
+import {
+  hasService,
+  range,
+  type ServiceFilter,
+  selectedBenefit,
+  selectedService,
+  selectedShares,
+} from './service-filter.ts';
 
 /** A filter for plans. All given conditions must hold. */
-export interface PlanFilter {
-  readonly org?: string | undefined;
+export interface PlanFilter extends ServiceFilter {
   /** Any of these, up to `issuer`. */
   readonly planType?: readonly string[] | undefined;
   readonly objectId?: readonly string[] | undefined;
@@ -32,10 +38,6 @@ export interface PlanFilter {
   /** The ids of the plans that are sold at the caller's place, and of those among them that cost no more than wanted. */
   readonly county?: readonly string[] | undefined;
   readonly premiumMax?: readonly string[] | undefined;
-  /** objectId of a service that the plan covers, or code of a benefit. */
-  readonly service?: string | undefined;
-  /** Words in the name of a service that the plan covers. */
-  readonly serviceName?: string | undefined;
   /** Words in the names of the plan and its insurer or of a service, the plan's id, or the beginning of its type. */
   readonly q?: string | undefined;
   /** These apply to the plan's own cost shares. */
@@ -45,11 +47,6 @@ export interface PlanFilter {
   readonly deductibleMax?: number | undefined;
   readonly outOfPocketLimitMin?: number | undefined;
   readonly outOfPocketLimitMax?: number | undefined;
-  /** These apply to the cost shares of one service. */
-  readonly serviceCopayMin?: number | undefined;
-  readonly serviceCopayMax?: number | undefined;
-  readonly serviceDeductibleMin?: number | undefined;
-  readonly serviceDeductibleMax?: number | undefined;
   /** Days as yyyy-MM-dd. */
   readonly createdFrom?: string | undefined;
   readonly createdTo?: string | undefined;

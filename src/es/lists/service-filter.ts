@@ -1,6 +1,19 @@
 import type { Query } from '../client.ts';
 import { anyOf, hasChild, nameIs, ofOrg } from './clauses.ts';
-import type { PlanFilter } from './plan-filter.ts';
+
+/** The part of a filter for plans that selects one of their services. */
+export interface ServiceFilter {
+  readonly org?: string | undefined;
+  /** objectId of a service that the plan covers, or code of a benefit. */
+  readonly service?: string | undefined;
+  /** Words in the name of a service that the plan covers. */
+  readonly serviceName?: string | undefined;
+  /** These apply to the cost shares of one service. */
+  readonly serviceCopayMin?: number | undefined;
+  readonly serviceCopayMax?: number | undefined;
+  readonly serviceDeductibleMin?: number | undefined;
+  readonly serviceDeductibleMax?: number | undefined;
+}
 
 /**
  * Matches benefits that are drugs, to which the separate deductible of a plan applies: their codes have the word `drugs`,
@@ -9,12 +22,12 @@ import type { PlanFilter } from './plan-filter.ts';
 const isDrug: Query = { regexp: { code: '(.*-)?drugs(-.*)?' } };
 
 /** Whether the filter has conditions on a service. */
-export function hasService(filter: PlanFilter): boolean {
+export function hasService(filter: ServiceFilter): boolean {
   return [...selectedService(filter), ...selectedShares(filter)].length > 0;
 }
 
 /** Returns the conditions on one benefit. Only a fixed amount is a copay. */
-export function selectedBenefit(filter: PlanFilter): Query[] {
+export function selectedBenefit(filter: ServiceFilter): Query[] {
   const { service, serviceName, serviceCopayMin, serviceCopayMax } = filter;
   const copay = range('copay', serviceCopayMin, serviceCopayMax);
   return [
@@ -37,7 +50,7 @@ function benefitDeductible({
   org,
   serviceDeductibleMin: least,
   serviceDeductibleMax: most,
-}: PlanFilter): Query[] {
+}: ServiceFilter): Query[] {
   const [deductible] = range('deductible', least, most);
   const [drugDeductible] = range('drugDeductible', least, most);
   if (deductible === undefined || drugDeductible === undefined) return [];
@@ -58,7 +71,7 @@ function benefitDeductible({
 }
 
 /** Returns the conditions on a service of the older form that `service` and `serviceName` set. */
-export function selectedService({ service, serviceName }: PlanFilter): Query[] {
+export function selectedService({ service, serviceName }: ServiceFilter): Query[] {
   return [
     ...(service === undefined ? [] : [{ term: { objectId: service } }]),
     ...(serviceName === undefined ? [] : [nameIs(serviceName)]),
@@ -66,7 +79,7 @@ export function selectedService({ service, serviceName }: PlanFilter): Query[] {
 }
 
 /** Returns the conditions on the cost shares of such a service. */
-export function selectedShares(filter: PlanFilter): Query[] {
+export function selectedShares(filter: ServiceFilter): Query[] {
   return [
     ...range('copay', filter.serviceCopayMin, filter.serviceCopayMax),
     ...range('deductible', filter.serviceDeductibleMin, filter.serviceDeductibleMax),
