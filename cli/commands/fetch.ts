@@ -71,7 +71,9 @@ export const fetchPlans = defineCommand(
     const mayHaveExamples = !isProduction && (org === undefined || org === defaultAccount.org);
     if (mayHaveExamples && !dryRun)
       await removeExamples({ instance, apiUrl: api.url, token: await api.newToken(), print: console.error });
-    console.error(`Reading ${total.toLocaleString('en-US')} plans for ${year} in ${covered.join(', ')} …`);
+    console.error(
+      `Reading the ${year} plans for ${covered.join(', ')} (${total.toLocaleString('en-US')} with variants) …`,
+    );
     const code = await runImport(paths, {
       instance,
       api,

@@ -57,18 +57,20 @@ async function downloadWithProgress({ name, url }: Source, path: string, signal:
       path,
       signal,
       check: (part) => checkFile(part, name),
-      onProgress: (done, total) => bar.at({ done, total, text: `${name}, ${toMegabytes(done)}` }),
+      onProgress: (done, total) => bar.at({ done, total, text: `${name}, ${formatSize(done)}` }),
     });
     const day = new Date(lastModified ?? '').toJSON()?.slice(0, 10);
     const published = day === undefined ? '' : `, published ${day}`;
-    const outcome = isChanged ? `downloaded ${toMegabytes(Bun.file(path).size)}` : 'unchanged';
+    const outcome = isChanged ? `downloaded ${formatSize(Bun.file(path).size)}` : 'unchanged';
     bar.say(`${name}: ${outcome}${published}`);
   } finally {
     bar.end();
   }
 }
 
-const toMegabytes = (bytes: number) => `${(bytes / 1e6).toFixed(1)} MB`;
+function formatSize(bytes: number): string {
+  return bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${(bytes / 1e6).toFixed(1)} MB`;
+}
 
 /** Says what the failure of an optional file means. Returns whether an earlier copy can stand in. */
 async function warn(failed: Failed, path: string): Promise<boolean> {

@@ -29,7 +29,8 @@ export async function untilSearchable(
     let last = first;
     while (performance.now() - last.atMs < maxStandstillMs) {
       const found = await count(after);
-      if (found !== undefined) return bar.say(`${format(found)} plans are searchable.`);
+      if (found !== undefined)
+        return bar.say(`${format(found)} ${found === 1 ? 'plan is' : 'plans are'} searchable.`);
       const done = (await count()) ?? last.done;
       if (done !== last.done) last = { done, atMs: performance.now() };
       const leftS = ((total - done) * (last.atMs - first.atMs)) / (done - first.done) / 1_000;
