@@ -13,7 +13,8 @@ export const baseUrl = location.origin + location.pathname.replace(/\/explore\/?
 export const client = createClient<paths>({ baseUrl });
 client.use({
   onRequest({ request }) {
-    request.headers.set('authorization', `Bearer ${readToken()}`);
+    const token = readToken();
+    if (token !== null) request.headers.set('authorization', `Bearer ${token}`);
     return request;
   },
 });
@@ -24,9 +25,16 @@ export async function take<Value>(
 ): Promise<Value> {
   const { data, error, response } = await request;
   if (data !== undefined) return data;
-  if (response.status === 401) forgetToken();
-  const { title = `HTTP ${response.status}`, detail = '' } = (error ?? {}) as Partial<Schemas['Problem']>;
-  throw new Error(`${title}. ${detail}`);
+  if (response.status === 401 && readToken() !== null) forgetToken();
+  const {
+    title = `HTTP ${response.status}`,
+    detail = '',
+    errors = [],
+  } = (error ?? {}) as Partial<Schemas['Problem']>;
+  const faults = errors
+    .filter((each) => each.detail !== detail)
+    .map((each) => `${each.pointer ?? ''} ${each.detail}`);
+  throw new Error(`${title}. ${faults.slice(0, 3).join('; ') || detail}`);
 }
 
 type ListQuery = NonNullable<paths['/v1/plans']['get']['parameters']['query']>;
@@ -37,7 +45,9 @@ export const listPlans = (query: ListQuery, signal: AbortSignal) =>
 
 /** Says why something failed. A browser throws a `TypeError` if there is no answer. */
 export const toReason = (error: unknown): string =>
-  error instanceof TypeError ? 'There is no answer from the server.' : (error as Error).message;
+  error instanceof TypeError
+    ? 'The server is not responding. Check your connection.'
+    : (error as Error).message;
 
 /** The state of something that is being loaded. The last value stays until there is a new one. */
 export interface Loading<Value> {

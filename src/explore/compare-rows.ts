@@ -1,12 +1,21 @@
 import { byImportance, findOutside, isImportant, listServices, type Service } from '../plan/benefits.ts';
 import { toMoney, toPrice } from '../plan/cost-sharing.ts';
-import { writeLimit } from '../plan-files/sheets/cells.ts';
-import type { PlanSummary } from './api.ts';
-import { type Year, years } from './search.ts';
+import { findKind } from '../plan/kind.ts';
+import type { Plan } from '../plan/types.ts';
+import { type Figure, listOfferFigures, listPlanFigures } from './finder/figures.ts';
+import { listTraits } from './finder/offer-card.tsx';
+import type { Offer } from './finder/quotes.ts';
+import { listTerms } from './terms.ts';
 
-/** A plan with what it costs, and the same of a year earlier. */
-export interface Compared extends PlanSummary {
-  readonly earlier: PlanSummary | undefined;
+export interface Compared {
+  /** As in the address. A shopper may get another variant. */
+  readonly id: string;
+  readonly name: string;
+  readonly plan: Plan;
+  /** Undefined without a shopper, or if they cannot buy the plan. */
+  readonly offer: Offer | undefined;
+  /** The same plan a year earlier. */
+  readonly earlier: Plan | undefined;
 }
 
 export interface Cell {
@@ -19,12 +28,11 @@ export interface Cell {
 
 export interface Row {
   readonly name: string;
-  readonly note?: string;
   readonly cells: readonly Cell[];
   readonly isSame: boolean;
 }
 
-/** What a cell says, before it is compared with its neighbours. */
+/** What a cell says, before it is compared with its neighbors. */
 interface Value {
   readonly text: string;
   /** An amount that can be compared with others; none for a share, or if the deductible comes first. */
@@ -34,15 +42,15 @@ interface Value {
   readonly notes?: readonly string[];
 }
 
-type Read = (plan: PlanSummary) => Value;
+/** Returns undefined if it has nothing to say about a plan without an offer. */
+type Read = (given: { readonly plan: Plan; readonly offer?: Offer | undefined }) => Value | undefined;
 
 /** Returns what plans cost and what members pay for care, by group. */
 export function listRows(
   plans: readonly Compared[],
-  year: Year | undefined,
 ): readonly (readonly [group: string, rows: readonly Row[]])[] {
-  const toRow = (name: string, read: Read, note?: string): Row => {
-    const values = plans.map(read);
+  const toRow = (name: string, read: Read): Row => {
+    const values = plans.map((each) => read(each) ?? { text: 'No quote for you' });
     const texts = values.map(({ text, notes = [] }) => [text, ...notes].join('\n'));
     const isSame = plans.length > 1 && new Set(texts).size === 1;
     const lowest = Math.min(...values.map(({ amount, least }) => amount ?? least ?? -1));
@@ -54,58 +62,40 @@ export function listRows(
         change: toChange({ text, amount }, plans[index]?.earlier, read),
       }),
     );
-    return { name, ...(note !== undefined && { note }), cells, isSame };
+    return { name, cells, isSame };
   };
-  const money = (amount: number | undefined): Value => ({ text: toMoney(amount), amount });
-  const family = (amount: number | undefined) => (amount === undefined ? [] : [`Family: ${toMoney(amount)}`]);
-  const costs = [
-    ...(year === undefined
-      ? []
-      : [
-          toRow('Price a month', ({ premium }) =>
-            premium === undefined ? { text: 'Not sold there' } : money(premium),
-          ),
-          toRow(
-            'Typical year',
-            (plan) => money(plan[year] === undefined ? undefined : Math.round(plan[year])),
-            `with ${years[year]}`,
-          ),
-        ]),
-    toRow('Deductible', ({ plan }) => {
-      const { deductible, familyDeductible, drugDeductible } = plan?.planCostShares ?? {};
-      const drugs = drugDeductible === undefined ? [] : [`Drugs: ${toMoney(drugDeductible)}`];
-      return { ...money(deductible), notes: [...family(familyDeductible), ...drugs] };
-    }),
-    toRow(
-      'Yearly limit',
-      ({ plan }) => {
-        const { outOfPocketLimit, familyOutOfPocketLimit } = plan?.planCostShares ?? {};
-        return { ...money(outOfPocketLimit), notes: family(familyOutOfPocketLimit) };
-      },
-      'the most you pay for care',
-    ),
-  ];
+  const hasOffers = plans.some(({ offer }) => offer !== undefined);
+  const listFigures = ({ plan, offer }: Parameters<Read>[0]): Figure[] => {
+    if (!hasOffers) return listPlanFigures(plan);
+    return offer === undefined ? [] : listOfferFigures(offer.item, findKind(plan).isDental);
+  };
+  const costs = [...new Set(plans.flatMap(listFigures).map(({ name }) => name))].map((name) =>
+    toRow(name, (each) => listFigures(each).find((figure) => figure.name === name)),
+  );
   const about = [
-    toRow('Insurer', ({ issuer = '–' }) => ({ text: issuer })),
-    toRow('Type', ({ planType }) => ({ text: planType })),
-    toRow('State', ({ state = '–' }) => ({ text: state })),
+    toRow('Insurer', ({ plan }) => ({ text: plan.issuer ?? '–' })),
+    toRow('Plan type', ({ plan }) => ({ text: plan.planType })),
+    toRow('State', ({ plan }) => ({ text: plan.state ?? '–' })),
+    ...(hasOffers
+      ? [toRow('Features', ({ offer }) => offer && { text: listTraits(offer.item).join(', ') || '–' })]
+      : []),
   ];
   // The same service has the same code in every plan, whatever its name.
   const keyOf = ({ code, name }: Service) => code ?? name;
-  const outside = plans.map(({ plan }) => summariseOutside(plan));
+  const outside = plans.map(({ plan }) => summarizeOutside(plan));
   const isUniform = outside.every((value) => value !== undefined);
-  const all = plans.flatMap(({ plan }) => (plan === undefined ? [] : listServices(plan)));
+  const all = plans.flatMap(({ plan }) => listServices(plan));
   const services = [...new Map(all.map((service) => [keyOf(service), service])).values()]
     .toSorted(byImportance)
     .map((service) => ({
       service,
       row: toRow(service.name, ({ plan }) => {
-        const own = plan && listServices(plan).find((each) => keyOf(each) === keyOf(service));
-        return own === undefined ? { text: 'Not mentioned' } : toValue(own, isUniform);
+        const own = listServices(plan).find((each) => keyOf(each) === keyOf(service));
+        return own === undefined ? { text: 'Not listed' } : toValue(own, isUniform);
       }),
     }));
   const network = isUniform
-    ? [toRow('Outside the network', ({ plan }) => summariseOutside(plan) ?? { text: '–' })]
+    ? [toRow('Out of network', ({ plan }) => summarizeOutside(plan) ?? { text: '–' })]
     : [];
   const pick = (isFirst: boolean) =>
     services.filter(({ service }) => isImportant(service) === isFirst).map(({ row }) => row);
@@ -120,8 +110,8 @@ export function listRows(
 }
 
 /** Says what all care outside the network costs; undefined if prices differ. */
-function summariseOutside(plan: PlanSummary['plan']): Value | undefined {
-  const covered = plan === undefined ? [] : listServices(plan).filter((service) => service.covered);
+function summarizeOutside(plan: Plan): Value | undefined {
+  const covered = listServices(plan).filter((service) => service.covered);
   const { given = [], missing = [] } = Object.groupBy(covered, (service) =>
     findOutside(service) === undefined ? 'missing' : 'given',
   );
@@ -133,22 +123,22 @@ function summariseOutside(plan: PlanSummary['plan']): Value | undefined {
 }
 
 function toValue(service: Service, isUniform: boolean): Value {
-  const { covered, copay, coinsurance, deductibleApplies = 'no', limit } = service;
+  const { covered, copay, coinsurance, deductibleApplies = 'no' } = service;
   const outside = findOutside(service);
   return {
     text: toPrice(service),
     ...(covered && !coinsurance && { [deductibleApplies === 'no' ? 'amount' : 'least']: copay }),
     notes: [
-      ...(limit === undefined ? [] : [writeLimit(limit)]),
-      ...(outside === undefined || isUniform ? [] : [`Outside the network: ${toPrice(outside)}`]),
+      ...listTerms(service),
+      ...(outside === undefined || isUniform ? [] : [`Out of network: ${toPrice(outside)}`]),
     ],
   };
 }
 
-function toChange(now: Value, earlier: PlanSummary | undefined, read: Read): string | undefined {
+function toChange(now: Value, earlier: Plan | undefined, read: Read): string | undefined {
   if (earlier === undefined) return undefined;
-  const before = read(earlier);
-  if (before.text === now.text) return undefined;
+  const before = read({ plan: earlier });
+  if (before === undefined || before.text === now.text) return undefined;
   if (now.amount === undefined || before.amount === undefined) return `${earlier.planYear}: ${before.text}`;
   const more = Number((now.amount - before.amount).toFixed(2));
   return `${more > 0 ? '+' : '−'}${toMoney(Math.abs(more))} since ${earlier.planYear}`;

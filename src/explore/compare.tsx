@@ -1,49 +1,55 @@
+import { toPriorYearId } from '../plan/id.ts';
+import { findKind } from '../plan/kind.ts';
 import { listPlans, useLoaded } from './api.ts';
 import { type Cell, type Compared, listRows } from './compare-rows.ts';
-import { readHousehold, useHousehold } from './household.ts';
+import { maxCompared } from './compared.tsx';
+import { CopyLink } from './finder/copy-link.tsx';
+import { CostChart } from './finder/cost-chart.tsx';
+import { FictionalNote, OfferNotes } from './finder/notes.tsx';
+import { findOffer, toRequest } from './finder/quotes.ts';
 import { toHref } from './location.ts';
 import { Link, Loaded, Metal, toCount, useTitle } from './parts.tsx';
-import { readYear, toggle, years } from './search.ts';
-
-/** Returns the id of the same plan a year earlier: ids of imported plans end with the year. */
-export const toEarlier = (id: string): string => id.replace(/:(\d{4})$/, (_, year) => `:${Number(year) - 1}`);
+import { toggle } from './search.ts';
 
 /** Compares up to four plans, and each with itself a year earlier. */
 export function Compare({ query }: { readonly query: URLSearchParams }) {
-  const ids = query.getAll('plan');
-  const found = useLoaded((signal) => load(ids, query, signal), `${query}`);
-  const { people, place } = useHousehold(query);
+  const ids = query.getAll('plan').slice(0, maxCompared);
+  const found = useLoaded((signal) => load(ids, query, signal), JSON.stringify([ids, toRequest(query)]));
   const title = `Compare ${toCount(ids.length, 'plan')}`;
   useTitle(title);
-  const back = { view: 'find', plan: '', compare: ids };
+  const back = { view: '', plan: '', compare: ids };
   return (
     <>
       <div class="head">
         <p>
-          <Link to={back}>← Back to the list</Link>
+          <Link to={back}>← Back to plans</Link>
         </p>
         <h1>{title}</h1>
       </div>
       <Loaded of={found}>
         {(plans) => {
           if (plans.length === 0) return <p class="card part">Choose plans in the list.</p>;
-          const groups = listRows(plans, place !== '' ? readYear(query) : undefined);
+          const groups = listRows(plans);
+          const quote = plans.findLast(({ offer }) => offer)?.offer?.quote;
           const hidden = groups.flatMap(([, rows]) => rows).filter(({ isSame }) => isSame).length;
           return (
             <>
+              <FictionalNote plans={plans.map(({ plan }) => plan)} />
+              <CostChart plans={plans} />
               <div class="tools row">
                 <span class="row">
                   <input type="checkbox" id="only" defaultChecked />
                   <label for="only">
-                    Only differences <small class="wide">(hides {toCount(hidden, 'line')})</small>
+                    Only differences <small class="wide">(hides {toCount(hidden, 'row')})</small>
                   </label>
                 </span>
                 <span class="row push">
-                  {ids.length < 4 && (
+                  {ids.length < maxCompared && (
                     <Link to={back} class="button">
                       Add a plan
                     </Link>
                   )}
+                  <CopyLink />
                   <button type="button" class="wide" onClick={() => print()}>
                     Print
                   </button>
@@ -56,33 +62,31 @@ export function Compare({ query }: { readonly query: URLSearchParams }) {
                       <th scope="col">
                         <span class="hide">What</span>
                       </th>
-                      {plans.map(({ objectId, planName = objectId, metalLevel, planYear }) => (
-                        <th key={objectId} scope="col">
-                          <Link to={{ plan: toggle(ids, objectId) }} class="button plain">
-                            <span class="hide">Remove {planName}</span>
+                      {plans.map(({ id, name, plan }) => (
+                        <th key={id} scope="col">
+                          <Link to={{ plan: toggle(ids, id) }} class="button plain">
+                            <span class="hide">Remove {name}</span>
                             <span aria-hidden="true">×</span>
                           </Link>
-                          <a href={toHref({ view: 'find', plan: objectId, compare: ids })}>{planName}</a>
-                          <Metal level={metalLevel} /> <small>{planYear}</small>
+                          <a href={toHref({ view: '', plan: id, compare: ids })}>{name}</a>
+                          <Metal level={plan.metalLevel} variant={findKind(plan).variant} />{' '}
+                          <small>{plan.planYear}</small>
                         </th>
                       ))}
                     </tr>
                   </thead>
                   {groups.map(([group, rows]) => (
-                    <tbody key={group}>
+                    <tbody key={group} class={rows.every(({ isSame }) => isSame) ? 'same' : ''}>
                       <tr class="group">
                         <th scope="rowgroup" colSpan={plans.length + 1}>
                           {group}
                         </th>
                       </tr>
-                      {rows.map(({ name, note, cells, isSame }) => (
+                      {rows.map(({ name, cells, isSame }) => (
                         <tr key={name} class={isSame ? 'same' : ''}>
-                          <th scope="row">
-                            {name}
-                            {note !== undefined && <small>{note}</small>}
-                          </th>
+                          <th scope="row">{name}</th>
                           {cells.map((cell, index) => (
-                            <td key={plans[index]?.objectId}>
+                            <td key={plans[index]?.id}>
                               <CellText of={cell} />
                             </td>
                           ))}
@@ -92,13 +96,10 @@ export function Compare({ query }: { readonly query: URLSearchParams }) {
                   ))}
                 </table>
               </div>
-              <p class="head">
-                <small>
-                  Bold: the lowest price in a line.{' '}
-                  {place !== '' &&
-                    `Prices a month are for ${people} in ${place}, before tax credits. A typical year is one with ${years[readYear(query)]}.`}
-                </small>
+              <p>
+                <small>The lowest amount in a row is bold.</small>
               </p>
+              {quote !== undefined && <OfferNotes query={query} quote={quote} />}
             </>
           );
         }}
@@ -124,22 +125,16 @@ async function load(
   query: URLSearchParams,
   signal: AbortSignal,
 ): Promise<Compared[]> {
-  const objectId = [...new Set([...ids, ...ids.map(toEarlier)])];
-  const list = async (more: object) => (await listPlans({ objectId, limit: 20, ...more }, signal)).items;
-  const household = readHousehold(query);
-  const [items, priced] = await Promise.all([
-    list({ include: ['plan'] }),
-    // Has only the plans that are sold there.
-    household.county === undefined ? [] : list(household),
-  ]);
-  const find = (id: string) => {
-    const item = items.find((each) => each.objectId === id);
-    return item && { ...item, ...priced.find((each) => each.objectId === id) };
-  };
-  return ids.flatMap((id) => {
-    const item = find(id);
-    return item === undefined
-      ? []
-      : [{ ...item, earlier: toEarlier(id) === id ? undefined : find(toEarlier(id)) }];
+  if (ids.length === 0) return [];
+  const offers = await Promise.all(ids.map((id) => findOffer(query, id, signal)));
+  const storedIds = ids.map((id, index) => offers[index]?.item.objectId ?? id);
+  const objectId = [...new Set(storedIds.flatMap((id) => [id, toPriorYearId(id) ?? id]))];
+  const { items } = await listPlans({ objectId, include: ['plan'] }, signal);
+  const find = (id: string | undefined) => items.find((each) => each.objectId === id)?.plan;
+  return ids.flatMap((id, index) => {
+    const plan = find(storedIds[index]);
+    if (plan === undefined) return [];
+    const { objectId, planName: name = objectId } = plan;
+    return [{ id, name, plan, offer: offers[index], earlier: find(toPriorYearId(objectId)) }];
   });
 }

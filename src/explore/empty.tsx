@@ -1,6 +1,4 @@
-import { toMoney } from '../plan/cost-sharing.ts';
 import { listPlans, useLoaded } from './api.ts';
-import { keepHousehold } from './household.ts';
 import { type Query, toHref } from './location.ts';
 import { Link, Metal } from './parts.tsx';
 import { type Filter, readSearch, readWords } from './search.ts';
@@ -19,9 +17,8 @@ export function Empty(given: {
   readonly place: string;
   /** The names of parameters that match no plan even alone. */
   readonly unmatched: readonly string[];
-  readonly needsZipCode: boolean;
 }) {
-  const { query, filters, place, unmatched, needsZipCode } = given;
+  const { query, filters, place, unmatched } = given;
   const words = readWords(query);
   const search = ['service', 'serviceName', 'q'].find((name) => query.has(name)) ?? 'q';
   const single: readonly Way[] = [
@@ -53,29 +50,17 @@ export function Empty(given: {
     async (signal) => (isText && words !== '' ? await findMeant(words, signal) : undefined),
     `${isText} ${words}`,
   );
-  const [first, ...others] = found.value ?? [];
-  if (needsZipCode) {
-    return (
-      <div class="card empty">
-        <h1 id="count">Enter your ZIP code</h1>
-        <p>Plans and their prices differ within {place}.</p>
-      </div>
-    );
-  }
+  const [first] = found.value ?? [];
+  const isUnknownText = isText && unmatched.includes('q');
   return (
     <div class="card empty">
       <h1 id="count" aria-live="polite">
-        No plans fit all of this
+        {isUnknownText ? `No service or plan is called “${words}”` : 'No plans match'}
       </h1>
-      {found.error === undefined && (
+      {isText && words !== '' && (
         <p class="soft">
-          {found.isOld
-            ? 'Loading …'
-            : first === undefined
-              ? 'Several filters together are in the way.'
-              : others.length === 0
-                ? `Only “${first.text}” is in the way.`
-                : 'There are plans without one of these.'}
+          For a drug, check the plan’s drug list (formulary). For a doctor or hospital, check its provider
+          directory.
         </p>
       )}
       <p class="row head">
@@ -87,7 +72,7 @@ export function Empty(given: {
         <button class="phone" type="button" popovertarget="filters">
           Filters
         </button>
-        <a href={`?${keepHousehold(query)}`}>Start again</a>
+        <a href="?list=all">Clear filters</a>
       </p>
       {meant.value !== undefined && meant.value.planNames.length + meant.value.services.length > 0 && (
         <p>
@@ -110,18 +95,12 @@ export function Empty(given: {
         <>
           <h2>Without “{first.text}”</h2>
           <ul class="ways">
-            {first.items.map(({ objectId, planName = objectId, metalLevel, issuer, state, premium }) => (
+            {first.items.map(({ objectId, planName = objectId, metalLevel, issuer, state }) => (
               <li key={objectId}>
                 <span>
                   <Link to={{ plan: objectId }}>{planName}</Link> <Metal level={metalLevel} />
                   <small>{[issuer, state].filter(Boolean).join(', ')}</small>
                 </span>
-                {premium !== undefined && (
-                  <span class="push">
-                    <b>{toMoney(premium)}</b>
-                    <small>a month</small>
-                  </span>
-                )}
               </li>
             ))}
           </ul>

@@ -15,23 +15,51 @@ export function toHref(changes: Query, query = new URLSearchParams(location.sear
   return `?${parameters}`;
 }
 
+/**
+ * Returns what no server may log and no address may give away: income, care and tobacco use. It is kept with the entry
+ * of the browser's history, so it survives a reload and follows the Back button.
+ */
+export const readPrivate = (): URLSearchParams => new URLSearchParams(history.state ?? '');
+
+/** Moves what the sender of a link has chosen to include out of the address. */
+export function adoptFragment(): void {
+  if (location.hash.includes('='))
+    history.replaceState(location.hash.slice(1), '', location.pathname + location.search);
+}
+
 /** Changes the state of the page. */
-export function navigate(href: string, how: 'pushState' | 'replaceState' = 'pushState'): void {
-  history[how](null, '', href);
+export function navigate(
+  href: string,
+  how: 'pushState' | 'replaceState' = 'pushState',
+  own = readPrivate(),
+): void {
+  history[how](`${own}`, '', href);
   dispatchEvent(new Event(changed));
+}
+
+/** Lets keyboards and screen readers begin at the top of a new view. */
+export function focusContent(): void {
+  document.querySelector<HTMLElement>('main')?.focus({ preventScroll: true });
+  scrollTo(0, 0);
 }
 
 /** Returns what somebody reads from the top: another view or page of the list. */
 const toView = (search: string): string =>
-  JSON.stringify(['view', 'plan', 'cursor'].map((name) => new URLSearchParams(search).getAll(name)));
+  JSON.stringify(
+    ['view', 'list', 'plan', 'cursor', 'page'].map((name) => new URLSearchParams(search).getAll(name)),
+  );
 
 /** Returns the parameters of the page, and renders again when they change. */
 export function useQuery(): URLSearchParams {
-  const [search, setSearch] = useState(location.search);
+  // An object, because a change of what is private leaves the address as it is.
+  const [{ search }, setAddress] = useState({ search: location.search });
   useEffect(() => {
     const ended = new AbortController();
     const { signal } = ended;
-    const update = () => setSearch(location.search);
+    const update = () => {
+      adoptFragment();
+      setAddress({ search: location.search });
+    };
     const follow = (event: MouseEvent) => {
       const link = event.target instanceof Element ? event.target.closest('a') : null;
       const isOwn = link?.getAttribute('href')?.startsWith('?');
@@ -39,8 +67,8 @@ export function useQuery(): URLSearchParams {
       event.preventDefault();
       const before = toView(location.search);
       navigate(link.href);
-      document.querySelector<HTMLElement>('main')?.focus({ preventScroll: true });
-      if (toView(location.search) !== before) scrollTo(0, 0);
+      if (toView(location.search) !== before) focusContent();
+      else document.querySelector<HTMLElement>('main')?.focus({ preventScroll: true });
     };
     addEventListener('popstate', update, { signal });
     addEventListener(changed, update, { signal });

@@ -2,23 +2,30 @@ import { render } from 'preact';
 import { useState } from 'preact/hooks';
 import { Compare } from './compare.tsx';
 import { Files } from './files.tsx';
-import { Find, useNewestYear } from './find.tsx';
+import { Finder } from './finder/finder.tsx';
 import { keepHousehold } from './household.ts';
-import { toHref, useQuery } from './location.ts';
+import { adoptFragment, focusContent, toHref, useQuery } from './location.ts';
 import { Operate } from './operate.tsx';
 import { PlanView } from './plan.tsx';
-import { finishSignIn, mayHave, readToken, signIn, signOut } from './session.ts';
+import { upgradeLink } from './released-links.ts';
+import { isSearch } from './search.ts';
+import { SearchView } from './search-view.tsx';
+import { finishSignIn, isPublic, mayHave, readToken, signIn, signOut } from './session.ts';
 
-function App({ failure }: { readonly failure: string | undefined }) {
+function App(given: { readonly failure: string | undefined }) {
+  const [failure, setFailure] = useState(given.failure);
+  const startSignIn = () => signIn().catch((error) => setFailure(String(error)));
   const query = useQuery();
   const isSignedIn = readToken() !== null;
   const view = query.get('view');
+  const isTool = view === 'files' || view === 'follow';
+  const isAllowed = isSignedIn || (isPublic && !isTool && !isSearch(query));
   const toCurrent = (isCurrent: boolean) => (isCurrent ? 'page' : undefined);
   return (
     <>
-      <a class="skip" href="#main">
-        Skip to the content
-      </a>
+      <button class="skip" type="button" onClick={focusContent}>
+        Skip to content
+      </button>
       <header>
         <nav class="top" aria-label="Main">
           <a class="brand" href={`?${keepHousehold(query)}`}>
@@ -30,13 +37,16 @@ function App({ failure }: { readonly failure: string | undefined }) {
           </a>
           {isSignedIn && (
             <>
-              <a
-                href={`?${keepHousehold(query)}`}
-                aria-current={toCurrent(view !== 'files' && view !== 'follow')}
-              >
+              <a href={`?${keepHousehold(query)}`} aria-current={toCurrent(!isTool && !isSearch(query))}>
                 Find<span class="wide"> plans</span>
               </a>
-              <a href={toHref({ view: 'files' }, query)} aria-current={toCurrent(view === 'files')}>
+              <a href="?list=all" aria-current={toCurrent(!isTool && isSearch(query))}>
+                Search<span class="wide"> all plans</span>
+              </a>
+              <a
+                href={toHref({ view: 'files', list: 'all' }, query)}
+                aria-current={toCurrent(view === 'files')}
+              >
                 Files
               </a>
               {mayHave('plans:admin') && (
@@ -49,10 +59,20 @@ function App({ failure }: { readonly failure: string | undefined }) {
               </button>
             </>
           )}
+          {!isSignedIn && isAllowed && (
+            <button class="chip" type="button" onClick={startSignIn}>
+              Sign in
+            </button>
+          )}
         </nav>
       </header>
       <main id="main" tabIndex={-1}>
-        {isSignedIn ? <View query={query} /> : <SignIn failure={failure} />}
+        {failure !== undefined && (
+          <p role="alert" class="note banner">
+            {failure}
+          </p>
+        )}
+        {isAllowed ? <View query={query} /> : <SignIn onClick={startSignIn} />}
       </main>
       <footer class="paper">
         Planbase, {new Date().toLocaleDateString([], { dateStyle: 'long' })}. {location.href}
@@ -63,24 +83,19 @@ function App({ failure }: { readonly failure: string | undefined }) {
 
 function View({ query }: { readonly query: URLSearchParams }) {
   const id = query.get('plan');
-  const isStarting = useNewestYear(query);
-  if (isStarting) return <p class="soft">Loading …</p>;
   if (query.get('view') === 'files') return <Files query={query} />;
   if (query.get('view') === 'follow') return <Operate />;
   if (query.get('view') === 'compare') return <Compare query={query} />;
-  return id === null ? <Find query={query} /> : <PlanView key={id} query={query} id={id} />;
+  if (id !== null) return <PlanView key={id} query={query} id={id} />;
+  return isSearch(query) ? <SearchView query={query} /> : <Finder query={query} />;
 }
 
-function SignIn(given: { readonly failure: string | undefined }) {
-  const [failure, setFailure] = useState(given.failure);
+function SignIn({ onClick }: { readonly onClick: () => void }) {
   return (
     <div class="card empty welcome">
       <h1>Find the health plan that fits</h1>
-      <p>
-        See what plans cost a month where you live, and what you pay for care. Compare up to four of them.
-      </p>
-      {failure !== undefined && <p role="alert">{failure}</p>}
-      <button class="go" type="button" onClick={() => signIn().catch((error) => setFailure(String(error)))}>
+      <p>See your monthly premium after the tax credit, and what a year of care would cost in each plan.</p>
+      <button class="go" type="button" onClick={onClick}>
         Sign in
       </button>
     </div>
@@ -91,4 +106,6 @@ const failure = await finishSignIn().then(
   () => undefined,
   (error: unknown) => String(error),
 );
+adoptFragment();
+if (location.search !== '') history.replaceState(history.state, '', `?${upgradeLink(location.search)}`);
 render(<App failure={failure} />, document.body);

@@ -1,6 +1,14 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
+
+
 import type { ChangeLine } from '../plan/describe.ts';
+
+
+import { variantLabels } from '../plan/id.ts';
+import type { QuoteItem } from '../plan/types.ts';
+
+
 import type { Loading } from './api.ts';
 import { type Query, toHref } from './location.ts';
 
@@ -35,7 +43,7 @@ export function Loaded<Value>({
           </button>
         </p>
       )}
-      {value === undefined && error === undefined && <p class="soft">Loading …</p>}
+      {value === undefined && error === undefined && <p class="soft">Loading…</p>}
       {value !== undefined && <div aria-busy={isOld}>{children(value)}</div>}
     </>
   );
@@ -50,10 +58,28 @@ export function useTitle(title: string): void {
 
 const levels = ['bronze', 'silver', 'gold', 'platinum'];
 
-/** A metal level by its name, a number of bars, and a colour. */
-export function Metal({ level }: { readonly level: string | undefined }) {
-  const at = levels.findIndex((name) => level?.toLowerCase().endsWith(name));
-  if (at < 0) return level === undefined ? null : <small>{level}</small>;
+const labels: Readonly<Record<string, string>> = {
+  ...variantLabels,
+  High: 'Dental (high)',
+  Low: 'Dental (low)',
+};
+
+/** A metal level by its name, a number of bars and a color, and the variant unless it is the usual one. */
+export function Metal(given: { readonly level: string | undefined; readonly variant?: string | undefined }) {
+  const { level, variant = '01' } = given;
+  const label = variant === '01' ? undefined : labels[variant];
+  if (level === 'Silver' && label?.startsWith(level)) return <Level level={level} text={label} />;
+  return (
+    <>
+      {level !== undefined && <Level level={level} text={labels[level] ?? level} />}
+      {label !== undefined && <span class="metal other">{label}</span>}
+    </>
+  );
+}
+
+function Level({ level, text }: { readonly level: string; readonly text: string }) {
+  const at = levels.findIndex((name) => level.toLowerCase().endsWith(name));
+  if (at < 0) return <span class="metal other">{text}</span>;
   return (
     <span class={`metal ${levels[at]}`}>
       <svg viewBox="0 0 24 12" aria-hidden="true">
@@ -61,10 +87,41 @@ export function Metal({ level }: { readonly level: string | undefined }) {
           <rect key={name} class={bar <= at ? 'on' : ''} x={1 + 6 * bar} y="1" width="4" height="10" rx="1" />
         ))}
       </svg>
-      {level}
+      {text}
     </span>
   );
 }
+
+const documentNames: Readonly<Record<string, string>> = {
+  sbc: 'Summary of Benefits and Coverage (SBC)',
+  formulary: 'Drug list (formulary)',
+  providerDirectory: 'Provider directory',
+  network: 'Provider directory',
+  brochure: 'Brochure',
+};
+
+export function DocumentLinks(given: {
+  readonly documents: QuoteItem['documents'];
+  readonly class?: string;
+}) {
+  const documents = Object.entries(given.documents ?? {});
+  if (documents.length === 0) return null;
+  return (
+    <ul class={given.class}>
+      {documents.map(([kind, address]) => (
+        <li key={kind}>
+          <a href={address} rel="noreferrer" target="_blank">
+            {documentNames[kind] ?? kind}
+          </a>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** A premium, always with cents, so that those in a column line up. */
+export const toPremium = (amount: number): string =>
+  amount.toLocaleString('en-US', { style: 'currency', currency: 'USD' });
 
 export const toCount = (count: number, name: string): string =>
   `${count.toLocaleString('en-US')} ${name}${count === 1 ? '' : 's'}`;

@@ -1,152 +1,139 @@
-import { toDollars, toMoney } from '../plan/cost-sharing.ts';
-import type { Plan } from '../plan/types.ts';
+import { toPriorYearId } from '../plan/id.ts';
+import { findKind } from '../plan/kind.ts';
 import { listPlans, useLoaded } from './api.ts';
-import { toEarlier } from './compare.tsx';
+import { maxCompared } from './compared.tsx';
 import { readStored } from './edit-price.tsx';
+import { CopyLink } from './finder/copy-link.tsx';
+import { listOfferFigures, listPlanFigures } from './finder/figures.ts';
+import { FictionalNote, OfferNotes } from './finder/notes.tsx';
+import { Figures, listTraits } from './finder/offer-card.tsx';
+import { findOffer, isQuoted, type Offer, toRequest } from './finder/quotes.ts';
 import { History } from './history.tsx';
-import { findCheapest, readAges, readHousehold, useHousehold } from './household.ts';
-import { Link, Loaded, Metal, useTitle } from './parts.tsx';
+import { DocumentLinks, Link, Loaded, Metal, useTitle } from './parts.tsx';
 import { Prices } from './prices.tsx';
-import { readYear, toStateName, years } from './search.ts';
+import { toStateName } from './search.ts';
+import { readToken } from './session.ts';
 
 /** Changes of others appear within this time. */
 const refreshMs = 2_000;
 
-/** One plan with its prices, documents and changes. */
-export function PlanView({ query, id }: { readonly query: URLSearchParams; readonly id: string }) {
-  const found = useLoaded((signal) => readStored(id, signal), id, refreshMs);
+interface PlanProps {
+  readonly query: URLSearchParams;
+  readonly id: string;
+}
+
+/** One plan with its prices, documents and changes. A shopper sees the variant that they would get. */
+export function PlanView({ query, id }: PlanProps) {
+  const found = useLoaded(
+    async (signal) => ({ offer: await findOffer(query, id, signal) }),
+    JSON.stringify(toRequest(query)),
+  );
+  return (
+    <Loaded of={found}>
+      {({ offer }) => <StoredPlan query={query} id={id} offer={offer} onChanged={found.retry} />}
+    </Loaded>
+  );
+}
+
+function StoredPlan(
+  given: PlanProps & { readonly offer: Offer | undefined; readonly onChanged: () => void },
+) {
+  const { query, id, offer } = given;
+  const storedId = offer?.item.objectId ?? id;
+  const isSignedIn = readToken() !== null;
+  const found = useLoaded(
+    (signal) => readStored(storedId, signal),
+    storedId,
+    isSignedIn ? refreshMs : undefined,
+  );
+  const reload = () => {
+    found.retry();
+    given.onChanged();
+  };
   const { planName = id, planYear } = found.value?.plan ?? {};
   useTitle([planName, planYear].filter(Boolean).join(', '));
   const compared = query.getAll('compare');
   return (
     <Loaded of={found}>
-      {({ plan, etag }) => (
-        <>
-          <div class="head">
-            <p>
-              <Link to={{ plan: '', view: 'find' }}>← Back to the list</Link>
-            </p>
-            <div class="row">
-              <h1>{planName}</h1> <Metal level={plan.metalLevel} />
-              <span class="row push">
-                {compared.length < 4 && !compared.includes(id) && (
-                  <Link to={{ plan: '', view: 'find', compare: [...compared, id] }} class="button">
-                    Add to comparison
-                  </Link>
-                )}
-                <LastYear id={id} />
-                <button type="button" class="wide" onClick={() => print()}>
-                  Print
-                </button>
-              </span>
-            </div>
-            <p>
-              {[plan.issuer, plan.planType, toStateName(plan.state), planYear, id.split(':').at(-2) ?? id]
-                .filter(Boolean)
-                .join(' · ')}
-            </p>
-          </div>
-          <Figures query={query} plan={plan} />
-          <div class="two">
-            <Prices plan={plan} onSaved={found.retry} />
-            <div>
-              <History plan={plan} etag={etag} onUndone={found.retry} />
-              <Documents documents={plan.documents} />
-            </div>
-          </div>
-        </>
-      )}
-    </Loaded>
-  );
-}
-
-function Figures({ query, plan }: { readonly query: URLSearchParams; readonly plan: Plan }) {
-  const { people, place } = useHousehold(query);
-  const [ages, year] = [readAges(query), readYear(query)];
-  const { objectId } = plan;
-  const costs = useLoaded(async (signal) => {
-    const household = readHousehold(query);
-    if (household.county === undefined) return undefined;
-    return (await listPlans({ ...household, objectId: [objectId] }, signal)).items[0];
-  }, `${objectId} ${query}`);
-  const { deductible, familyDeductible, drugDeductible, outOfPocketLimit, familyOutOfPocketLimit } =
-    plan.planCostShares;
-  const drugs = drugDeductible === undefined ? '' : `drugs: ${toMoney(drugDeductible)}`;
-  const cheapest = ages.length === 1 ? findCheapest(plan, ages[0] ?? 0) : undefined;
-  const family = (amount: number | undefined) => (amount === undefined ? '' : `family: ${toMoney(amount)}`);
-  const figures =
-    place === ''
-      ? [
-          [
-            'Price a month',
-            cheapest === undefined ? '–' : `from ${toMoney(cheapest)}`,
-            `${people}, before tax credits`,
-          ],
-        ]
-      : [
-          ['Price a month', toMoney(costs.value?.premium), `${people}, ${place}, before tax credits`],
-          ['Typical year', toDollars(costs.value?.[year]), `with ${years[year]}`],
+      {({ plan, etag }) => {
+        const { variant, isDental } = findKind(plan);
+        const about = [
+          plan.issuer,
+          plan.planType,
+          toStateName(plan.state),
+          planYear,
+          storedId.split(':').at(-2) ?? storedId,
         ];
-  return (
-    <dl class="figures card">
-      {[
-        ...figures,
-        ['Deductible', toMoney(deductible), [family(familyDeductible), drugs].filter(Boolean).join('; ')],
-        [
-          'Yearly limit',
-          toMoney(outOfPocketLimit),
-          ['the most you pay for care', family(familyOutOfPocketLimit)].filter(Boolean).join('; '),
-        ],
-      ].map(([name, value, note]) => (
-        <div key={name}>
-          <dt>{name}</dt>
-          <dd>
-            {value}
-            <small>{note}</small>
-          </dd>
-        </div>
-      ))}
-    </dl>
+        return (
+          <>
+            <div class="head">
+              <p>
+                <Link to={{ plan: '', view: '' }}>← Back to plans</Link>
+              </p>
+              <div class="row">
+                <h1>{planName}</h1> <Metal level={plan.metalLevel} variant={variant} />
+                <span class="row push">
+                  {compared.length < maxCompared && !compared.includes(id) && (
+                    <Link to={{ plan: '', view: '', compare: [...compared, id] }} class="button">
+                      Add to comparison
+                    </Link>
+                  )}
+                  <LastYear id={id} />
+                  <CopyLink />
+                  <button type="button" class="wide" onClick={() => print()}>
+                    Print
+                  </button>
+                </span>
+              </div>
+              <p>{[...about, ...(offer ? listTraits(offer.item) : [])].filter(Boolean).join(' · ')}</p>
+            </div>
+            <FictionalNote plans={[plan]} />
+            {offer === undefined && isQuoted(query) && (
+              <p class="note banner">
+                We have no premium for your household in this plan. It may not be offered to you.
+              </p>
+            )}
+            {offer?.item.notes?.map(({ code, text }) => (
+              <p key={code} class="note banner">
+                {text}
+              </p>
+            ))}
+            <Figures
+              class="card"
+              of={offer ? listOfferFigures(offer.item, isDental) : listPlanFigures(plan)}
+            />
+            <div class="two">
+              <Prices plan={plan} onSaved={reload} />
+              <div>
+                {Object.keys(plan.documents ?? {}).length > 0 && (
+                  <section class="card part side" aria-labelledby="documents">
+                    <h2 id="documents">Documents</h2>
+                    <DocumentLinks documents={plan.documents} />
+                  </section>
+                )}
+                {isSignedIn && <History plan={plan} etag={etag} onUndone={reload} />}
+                {offer !== undefined && <OfferNotes query={query} quote={offer.quote} />}
+              </div>
+            </div>
+          </>
+        );
+      }}
+    </Loaded>
   );
 }
 
 /** A link to the comparison with the plan of last year, if there is one. */
 function LastYear({ id }: { readonly id: string }) {
-  const earlier = toEarlier(id);
+  const earlier = toPriorYearId(id);
   const found = useLoaded(
-    async (signal) => (earlier === id ? [] : (await listPlans({ objectId: [earlier] }, signal)).items),
-    earlier,
+    async (signal) => (earlier === undefined ? [] : (await listPlans({ objectId: [earlier] }, signal)).items),
+    id,
   );
   const [last] = found.value ?? [];
   if (last === undefined) return null;
   return (
-    <Link to={{ view: 'compare', plan: [earlier, id] }} class="button">
+    <Link to={{ view: 'compare', plan: [last.objectId, id] }} class="button">
       Compare with {last.planYear}
     </Link>
-  );
-}
-
-const kinds: Readonly<Record<string, string>> = {
-  sbc: 'Summary of benefits',
-  brochure: 'Brochure',
-  formulary: 'Covered drugs',
-  network: 'Doctors in the network',
-};
-
-function Documents({ documents = {} }: { readonly documents?: Plan['documents'] }) {
-  if (Object.keys(documents).length === 0) return null;
-  return (
-    <section class="card part side" aria-labelledby="documents">
-      <h2 id="documents">Documents</h2>
-      <ul>
-        {Object.entries(documents).map(([kind, address]) => (
-          <li key={kind}>
-            <a href={address} rel="noreferrer" target="_blank">
-              {kinds[kind] ?? kind}
-            </a>
-          </li>
-        ))}
-      </ul>
-    </section>
   );
 }

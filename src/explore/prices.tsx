@@ -1,15 +1,16 @@
 import { useState } from 'preact/hooks';
 import { findOutside, isImportant, listServices, type Service } from '../plan/benefits.ts';
-import { toMoney, toPrice } from '../plan/cost-sharing.ts';
+import { toPrice } from '../plan/cost-sharing.ts';
 import type { Plan } from '../plan/types.ts';
-import { writeLimit } from '../plan-files/sheets/cells.ts';
 import { EditPrice } from './edit-price.tsx';
 import { mayHave } from './session.ts';
+import { listTerms } from './terms.ts';
 
 /** What members pay for care, with a form for each price. */
 export function Prices({ plan, onSaved }: { readonly plan: Plan; readonly onSaved: () => void }) {
   const services = listServices(plan);
   const { deductible } = plan.planCostShares;
+  if (services.length === 0) return null;
   const groups = [
     ['Most used', services.filter(isImportant)],
     ['Other care', services.filter((service) => !isImportant(service))],
@@ -20,8 +21,7 @@ export function Prices({ plan, onSaved }: { readonly plan: Plan; readonly onSave
         <h2 id="pay">What you pay for care</h2>
         {deductible > 0 && (
           <p class="soft">
-            “After the deductible” means: you pay the full price until you have paid {toMoney(deductible)}{' '}
-            this year.
+            “After deductible” means that you pay the full price until you have met the deductible.
           </p>
         )}
         {groups.map(
@@ -46,10 +46,7 @@ function PriceLine(given: { readonly plan: Plan; readonly service: Service; read
   const { plan, service, onSaved } = given;
   const [isOpen, setOpen] = useState(false);
   const outside = findOutside(service);
-  const notes = [
-    service.limit && writeLimit(service.limit),
-    outside && `Outside the network: ${toPrice(outside)}`,
-  ].filter(Boolean);
+  const notes = [...listTerms(service), ...(outside ? [`Out of network: ${toPrice(outside)}`] : [])];
   const line = (
     <>
       <span>

@@ -1,17 +1,8 @@
 import { states } from '../plan/states.ts';
-import { readHousehold } from './household.ts';
 import type { Query } from './location.ts';
 
-/** What a typical year may have: the price of a year in a list, and how the page calls it. */
-export const years = {
-  yearWithoutCare: 'no care',
-  yearWithDiabetes: 'diabetes',
-  yearAtMost: 'the most care',
-} as const;
-export type Year = keyof typeof years;
-
-export const readYear = (query: URLSearchParams): Year =>
-  (Object.keys(years) as Year[]).find((name) => name === query.get('care')) ?? 'yearWithDiabetes';
+/** Whether the list is the search of all plans, rather than the finder. */
+export const isSearch = (query: URLSearchParams): boolean => query.has('list');
 
 /** The service whose price somebody asks for: by its code, or by words in its name. */
 export const hasService = (query: URLSearchParams): boolean =>
@@ -25,11 +16,10 @@ export const readWords = (query: URLSearchParams): string => query.get('q') ?? q
 /** Returns how a list can be sorted, the default first. */
 export function listSorts(query: URLSearchParams): Readonly<Record<string, string>> {
   return {
-    ...(query.has('county') && { premium: 'Price a month', year: 'Typical year' }),
-    ...(hasService(query) && { serviceCopay: 'Price of the service' }),
+    ...(hasService(query) && { serviceCopay: 'Copay for the service' }),
     planName: 'Name',
     deductible: 'Deductible',
-    outOfPocketLimit: 'Yearly limit',
+    outOfPocketLimit: 'Out-of-pocket maximum',
   };
 }
 
@@ -42,25 +32,22 @@ export function readSort(query: URLSearchParams): string {
 export function readSearch(query: URLSearchParams) {
   const [q, service, serviceName] = ['q', 'service', 'serviceName'].map((name) => query.get(name));
   const toNumber = (name: string) => (query.has(name) ? { [name]: Number(query.get(name)) } : {});
-  const sort = readSort(query);
-  const household = readHousehold(query);
+  const [county, zipCode] = [query.get('county'), query.get('zipCode')];
   return {
     planYear: query.getAll('planYear').map(Number),
     state: query.getAll('state'),
     metalLevel: query.getAll('metalLevel'),
     issuer: query.getAll('issuer'),
     attribute: query.getAll('attribute'),
-    ...household,
+    ...(county && { county, ...(zipCode && { zipCode }) }),
     ...(query.get('variant') !== 'all' && { variant: 'standard' as const }),
-    // The API compares the price of one person.
-    ...(household.age?.length === 1 && toNumber('premiumMax')),
     ...(service && { service }),
     ...(serviceName && { serviceName }),
     ...(hasService(query)
       ? { ...toNumber('serviceCopayMax'), ...toNumber('serviceDeductibleMax') }
       : q && { q }),
     // One of the values of `listSorts`.
-    sort: (sort === 'year' ? readYear(query) : sort) as 'premium',
+    sort: readSort(query) as 'planName',
   };
 }
 
@@ -78,11 +65,10 @@ export function listFilters(query: URLSearchParams, service: string): readonly F
     state: toStateName,
     metalLevel: String,
     issuer: String,
-    attribute: () => 'Health savings account',
-    premiumMax: (value) => `At most $${value} a month`,
+    attribute: () => 'HSA-eligible',
     ...(hasService(query) && {
       serviceCopayMax: (value: string) => `${service}: at most $${value}`,
-      serviceDeductibleMax: () => `${service}: no deductible`,
+      serviceDeductibleMax: () => `${service}: deductible does not apply`,
     }),
   };
   return Object.entries(texts).flatMap(([name, toText]) =>

@@ -14,6 +14,8 @@ interface Attempt {
   readonly verifier: string;
   /** The query of the page, to return to it. */
   readonly search: string;
+  /** What the address leaves out: `readPrivate`. */
+  readonly own: string | null;
 }
 
 const toBase64Url = (bytes: Uint8Array) =>
@@ -24,11 +26,16 @@ const toBase64Url = (bytes: Uint8Array) =>
 
 const randomText = () => toBase64Url(crypto.getRandomValues(new Uint8Array(32)));
 
+/** Whether the operator lets anybody read plans. */
+export const isPublic = document.body.dataset['publicOrg'] !== undefined;
+
 export const readToken = (): string | null => sessionStorage.getItem('token');
 
 /** Whether the token may have a scope: that of some issuers does not say. */
 export function mayHave(name: string): boolean {
-  const { scope } = readClaims(readToken() ?? '');
+  const token = readToken();
+  if (token === null) return false;
+  const { scope } = readClaims(token);
   return typeof scope !== 'string' || scope.split(' ').includes(name);
 }
 
@@ -45,8 +52,14 @@ export function forgetToken(): void {
 
 /** Sends the user to the issuer. */
 export async function signIn(): Promise<void> {
-  if (authorizationUrl === '') throw new Error('The issuer is unreachable. Load this page again later.');
-  const attempt: Attempt = { state: randomText(), verifier: randomText(), search: location.search };
+  if (authorizationUrl === '')
+    throw new Error('The identity provider is unreachable. Reload this page later.');
+  const attempt: Attempt = {
+    state: randomText(),
+    verifier: randomText(),
+    search: location.search,
+    own: history.state,
+  };
   const digest = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(attempt.verifier));
   sessionStorage.setItem('attempt', JSON.stringify(attempt));
   const url = new URL(authorizationUrl);
@@ -73,13 +86,13 @@ export async function finishSignIn(): Promise<void> {
   if (stored === null || !answer.has('state')) return;
   sessionStorage.removeItem('attempt');
   // Written by `signIn`.
-  const { state, verifier, search } = JSON.parse(stored) as Attempt;
-  history.replaceState(null, '', location.pathname + search);
+  const { state, verifier, search, own } = JSON.parse(stored) as Attempt;
+  history.replaceState(own, '', location.pathname + search);
   const code = answer.get('code');
   const idToken = answer.get('id_token');
   if ((code ?? idToken) === null || answer.get('state') !== state)
     throw new Error(
-      answer.get('error_description') ?? answer.get('error') ?? 'The issuer did not sign you in.',
+      answer.get('error_description') ?? answer.get('error') ?? 'The identity provider did not sign you in.',
     );
   sessionStorage.setItem('token', idToken ?? (await exchange(code ?? '', verifier)));
 }
@@ -97,6 +110,6 @@ async function exchange(code: string, verifier: string): Promise<string> {
   });
   // RFC 6749 §5.
   const { access_token: token, error = 'no token' } = (await response.json()) as Record<string, string>;
-  if (token === undefined) throw new Error(`The issuer did not sign you in: ${error}.`);
+  if (token === undefined) throw new Error(`The identity provider did not sign you in: ${error}.`);
   return token;
 }

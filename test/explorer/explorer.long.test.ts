@@ -1,6 +1,5 @@
 import { afterAll, expect, setDefaultTimeout, test } from 'bun:test';
-import { join } from 'node:path';
-import { api, instance } from '../support/planbase.ts';
+import { api } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
 import { expectGoodView, openExamples, signIn, tabTo } from './page.ts';
 
@@ -14,37 +13,41 @@ afterAll(close);
 const row = (name: string) => page.getByRole('row').filter({ hasText: name });
 const heading = (name: string | RegExp) => page.getByRole('heading', { name });
 const open = (query: string) => page.goto(`${api}/explore?${query}`);
-const harris = 'county=48201&age=40&planYear=2026';
+const harris = 'list=all&county=48201&planYear=2026';
 const [silver, gold] = ['LHT-200', 'LHT-100'].map((id) => `${org}:${id}:2026`);
 
-test('signs in, and returns to the address that was opened', async () => {
-  await open(`${harris}&metalLevel=Silver`);
+test('signs in, and returns to the link that was opened, with its income', async () => {
+  await open('county=48201&age=40&planYear=2026&metalLevel=Silver#income=30000');
   await signIn(page, org);
-  await heading('2 plans for age 40 in Harris County, TX').waitFor();
+  await heading('2 plans').waitFor();
+  await page.getByText('Age 40 · $30,000 a year').first().waitFor();
+  await page.getByText('The benchmark premium is unknown').waitFor();
 });
 
-test('says what plans cost where somebody lives, with a keyboard alone', async () => {
-  await open('');
-  await heading('10 plans').waitFor();
+test('asks for the ZIP code where it matters', async () => {
+  await open('county=06037&age=40&planYear=2026');
+  await page.getByText('2 other plans could not be priced').waitFor();
+  await page.getByLabel('Enter your ZIP code').fill('90012');
+  await page.getByRole('button', { name: 'Update' }).click();
+  await heading('2 plans').waitFor();
+});
+
+test('searches all plans by service, with a keyboard alone', async () => {
+  await open(harris);
   await tabTo(page, page.getByLabel('Service, plan or insurer'));
   await page.keyboard.type('primry care');
-  await tabTo(page, page.getByRole('combobox', { name: 'County' }));
-  await page.keyboard.type('harris county tx');
-  await tabTo(page, page.getByLabel('Ages'));
-  await page.keyboard.type('40');
   await page.keyboard.press('Enter');
-  await heading('5 plans for age 40 in Harris County, TX').waitFor();
   await page.getByText('We read “primry care” as Primary care visit').waitFor();
-  expect(await page.title()).toBe('Primary care visit, Harris County, TX – Planbase');
+  await heading('5 plans in Harris County, TX').waitFor();
   await tabTo(page, page.getByLabel(/^Silver/));
   await page.keyboard.press('Space');
   await heading('2 plans').waitFor();
-  expect(await page.getByRole('row').nth(1).getByRole('cell').allInnerTexts()).toEqual([
+  expect(await page.title()).toBe('Primary care visit, Harris County, TX – Planbase');
+  expect(await row('Cedar Basic Silver').getByRole('cell').allInnerTexts()).toEqual([
     '',
-    expect.stringContaining('$407.36'),
-    expect.stringContaining('$7,888'),
     '$4,800',
-    expect.stringContaining('$40'),
+    '$9,400',
+    expect.stringContaining('$40 copay'),
   ]);
   await expectGoodView(page);
 });
@@ -52,13 +55,13 @@ test('says what plans cost where somebody lives, with a keyboard alone', async (
 test('widens a group with each tick, and narrows by the price of the service', async () => {
   await page.getByLabel(/^Gold/).check();
   await heading('4 plans').waitFor();
-  await page.getByLabel('Primary care visit, in $').fill('30');
-  await page.getByLabel('Primary care visit, in $').press('Enter');
+  await page.getByLabel('Primary care visit: highest copay').fill('30');
+  await page.getByLabel('Primary care visit: highest copay').press('Enter');
   await heading('2 plans').waitFor();
   await page.getByRole('link', { name: 'Remove the filter Gold' }).click();
   await heading('1 plan ').waitFor();
-  await page.getByLabel('Primary care visit: no deductible').check();
-  await page.getByRole('link', { name: 'no deductible' }).waitFor();
+  await page.getByLabel('Primary care visit: deductible does not apply').check();
+  await page.getByRole('link', { name: 'deductible does not apply' }).waitFor();
   expect(await row('Larkspur Silver 3500').innerText()).toContain('$30');
 });
 
@@ -70,34 +73,25 @@ test('says which filter leaves no plan, and removes it', async () => {
   await heading('5 plans').waitFor();
 });
 
-test('asks which county is meant, and for the ZIP code where it matters', async () => {
-  expect(await page.getByRole('textbox', { name: 'ZIP code' }).count()).toBe(0);
-  await page.getByRole('combobox', { name: 'County' }).fill('harris county');
-  await page.getByRole('button', { name: 'Find' }).click();
-  await page.locator('#county:invalid').waitFor();
-  expect(await page.evaluate('document.activeElement.validationMessage')).toContain('Harris County, GA; ');
-  await open('county=06037&age=40&planYear=2026');
-  await heading('Enter your ZIP code').waitFor();
-  await page.getByRole('textbox', { name: 'ZIP code' }).fill('90012');
-  await page.getByRole('button', { name: 'Find' }).click();
-  await heading('2 plans').waitFor();
-});
-
 test('finds an insurer and an id, and names what is written similarly', async () => {
-  await open('planYear=2026');
+  await open('list=all&planYear=2026');
   for (const [text, found] of [
     ['larkspur health', '3 plans'],
     ['LHT-100', '1 plan'],
     ['PCP', '10 plans'],
   ] as const) {
     await page.getByLabel('Service, plan or insurer').fill(text);
-    await page.getByRole('button', { name: 'Find' }).click();
+    await page.getByRole('button', { name: 'Search' }).click();
     await heading(found).waitFor();
   }
   await page.getByLabel('Service, plan or insurer').fill('Larkspr');
-  await page.getByRole('button', { name: 'Find' }).click();
+  await page.getByRole('button', { name: 'Search' }).click();
   await page.getByText('Did you mean').getByRole('link', { name: 'Larkspur Gold 500' }).click();
   await heading('1 plan').waitFor();
+  await page.getByLabel('Service, plan or insurer').fill('Ozempic');
+  await page.getByRole('button', { name: 'Search' }).click();
+  await heading('No service or plan is called “Ozempic”').waitFor();
+  await page.getByText('check the plan’s drug list').waitFor();
 });
 
 test('filters and list agree after a lost connection', async () => {
@@ -105,7 +99,7 @@ test('filters and list agree after a lost connection', async () => {
   await heading('5 plans').waitFor();
   await browser.context.setOffline(true);
   await page.getByLabel(/^Gold/).click();
-  await page.getByRole('alert').getByText('The list is as before').waitFor();
+  await page.getByRole('alert').getByText('The list has not changed').waitFor();
   expect(await page.getByLabel(/^Gold/).isChecked()).toBe(false);
   await browser.context.setOffline(false);
   await page.getByRole('link', { name: 'Try again' }).click();
@@ -122,7 +116,6 @@ test('compares plans with each other and with last year', async () => {
   await page.getByText('3 of 4 chosen').waitFor();
   await page.getByRole('link', { name: 'Remove Cedar Choice Gold' }).waitFor();
   await page.setViewportSize({ width: 1280, height: 900 });
-  await page.screenshot({ path: join(instance.root, 'docs/images/explorer.png') });
   await page.getByRole('link', { name: 'Compare', exact: true }).click();
   await heading('Compare 3 plans').waitFor();
   expect(await row('Deductible').getByRole('cell').first().innerText()).toContain('+$50 since 2025');

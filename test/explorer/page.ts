@@ -5,7 +5,7 @@ import { writeExamples } from '../../cli/examples.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { api, instance, token } from '../support/planbase.ts';
 
-/** Starts a browser, for an organisation that has only the plans of `examples/`. */
+/** Starts a browser, for an organization that has only the plans of `examples/`. */
 export async function openExamples() {
   const org = `explorer-${crypto.randomUUID()}.example`;
   const bearer = await token({ org });
@@ -34,7 +34,7 @@ export async function openExamples() {
   };
 }
 
-/** Signs in as somebody of an organisation, on the page that was opened. */
+/** Signs in as somebody of an organization, on the page that was opened. */
 export async function signIn(page: Page, org: string, isOperator = false): Promise<void> {
   await page.getByRole('button', { name: 'Sign in' }).click();
   await page.getByRole('textbox', { name: 'Organisation' }).fill(org);

@@ -1,18 +1,22 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
+import { states } from '../plan/states.ts';
 import { listPlans, useLoaded } from './api.ts';
+import { Compared } from './compared.tsx';
 import { Empty } from './empty.tsx';
-import { Filters, facets } from './filters.tsx';
-import { keepHousehold, useHousehold } from './household.ts';
+import { Amount, Choices, FilterSheet, SortBy, Tick } from './filters.tsx';
+import { useHousehold } from './household.ts';
 import { navigate, toHref } from './location.ts';
 import { Link, Loaded, toCount, useTitle } from './parts.tsx';
-import { Compared, Plans } from './plans.tsx';
-import { listFilters, listSorts, readSearch, readSort, readWords, readYear, years } from './search.ts';
+import { Plans } from './plans.tsx';
+import { hasService, listFilters, listSorts, readSearch, readSort, readWords } from './search.ts';
 import { findMeant, SearchForm, selectService } from './search-form.tsx';
 
 const limit = 20;
+const maxValues = 12;
+const facets = ['planYear', 'metalLevel', 'issuer', 'state'] as const;
 
-/** Searches plans by place, service, price and their properties. */
-export function Find({ query }: { readonly query: URLSearchParams }) {
+/** Searches all stored plans by service, name and properties. Premiums depend on a household, and are the finder's. */
+export function SearchView({ query }: { readonly query: URLSearchParams }) {
   const compare = query.getAll('compare');
   const found = useLoaded((signal) => search(query, signal), toHref({ compare: '' }, query));
   // The search whose list is shown, until there is that of the address.
@@ -25,19 +29,19 @@ export function Find({ query }: { readonly query: URLSearchParams }) {
     navigate(toHref({ compare }, found.value.query), 'replaceState');
   }, [found.error]);
   useLayoutEffect(() => setFailure(undefined), [found.value]);
-  const { people, place } = useHousehold(shown);
-  const { total = 0, needsZipCode = false } = found.value ?? {};
+  const { place } = useHousehold(shown);
+  const { total = 0 } = found.value ?? {};
   const count = toCount(total, 'plan');
-  const where = place === '' ? '' : `for ${people} in ${place}`;
-  useTitle([readWords(shown) || 'Find plans', place].filter(Boolean).join(', '));
+  const where = place === '' ? '' : `in ${place}`;
+  useTitle([readWords(shown) || 'Search all plans', place].filter(Boolean).join(', '));
   const filters = listFilters(query, readWords(query));
   const cursors = shown.getAll('cursor');
   return (
     <>
-      <SearchForm query={query} needsZipCode={needsZipCode || query.has('zipCode')} />
+      <SearchForm query={query} />
       {failure !== undefined && (
         <p role="alert" class="card note part row">
-          {failure.error} The list is as before.
+          {failure.error} The list has not changed.
           <a href={failure.href} class="button">
             Try again
           </a>
@@ -46,17 +50,28 @@ export function Find({ query }: { readonly query: URLSearchParams }) {
       <Loaded of={found}>
         {({ items, counts, next, unmatched }) => (
           <div class="find">
-            <Filters query={query} counts={counts} count={count} />
+            <FilterSheet count={count}>
+              <Choices query={query} name="planYear" title="Year" counts={counts.planYear} />
+              <Choices query={query} name="metalLevel" title="Metal level" counts={counts.metalLevel} />
+              <Choices
+                query={query}
+                name="issuer"
+                title="Insurer"
+                counts={counts.issuer?.slice(0, maxValues)}
+              />
+              <Choices
+                query={query}
+                name="state"
+                title="State"
+                counts={counts.state?.slice(0, maxValues)}
+                names={states}
+              />
+              <MoreFilters query={query} />
+            </FilterSheet>
             <section aria-labelledby="count">
               <Reading query={query} />
               {total === 0 ? (
-                <Empty
-                  query={query}
-                  filters={filters}
-                  place={place}
-                  unmatched={unmatched}
-                  needsZipCode={needsZipCode}
-                />
+                <Empty query={query} filters={filters} place={place} unmatched={unmatched} />
               ) : (
                 <>
                   <div class="tools row">
@@ -72,27 +87,9 @@ export function Find({ query }: { readonly query: URLSearchParams }) {
                         {text} <span aria-hidden="true">×</span>
                       </Link>
                     ))}
-                    <span class="row push">
-                      <label for="sort" class="wide">
-                        Sort by
-                      </label>
-                      <select
-                        id="sort"
-                        aria-label="Sort by"
-                        value={readSort(query)}
-                        onChange={({ currentTarget }) =>
-                          navigate(toHref({ sort: currentTarget.value, cursor: '' }, query))
-                        }
-                      >
-                        {Object.entries(listSorts(query)).map(([name, text]) => (
-                          <option key={name} value={name}>
-                            {text}
-                          </option>
-                        ))}
-                      </select>
-                    </span>
+                    <SortBy sorts={listSorts(query)} value={readSort(query)} />
                   </div>
-                  <Plans query={shown} compared={compare} items={items} isWhole={items.length === total} />
+                  <Plans shown={shown} query={query} items={items} />
                   {(cursors.length > 0 || next !== undefined) && (
                     <nav class="pages row" aria-label="Pages">
                       {cursors.length > 0 && (
@@ -110,21 +107,43 @@ export function Find({ query }: { readonly query: URLSearchParams }) {
                       )}
                     </nav>
                   )}
-                  <p>
-                    <small>
-                      {place === ''
-                        ? `Prices a month are the lowest anywhere, for ${people}. Enter your county to see yours.`
-                        : `Prices a month are ${where}, before tax credits. A typical year is twelve of them and the cost of care, here with ${years[readYear(shown)]}.`}
-                    </small>
-                  </p>
                 </>
               )}
-              {compare.length > 0 && <Compared ids={compare} />}
+              <Compared query={query} />
             </section>
           </div>
         )}
       </Loaded>
     </>
+  );
+}
+
+function MoreFilters({ query }: { readonly query: URLSearchParams }) {
+  const service = hasService(query) ? readWords(query) : '';
+  return (
+    <fieldset>
+      <legend>More</legend>
+      <ul>
+        <Tick query={query} name="attribute" value="hsaEligible:Yes" text="HSA-eligible" />
+        <Tick
+          query={query}
+          name="variant"
+          value="all"
+          text="Include cost-sharing reductions and off-exchange variants"
+        />
+        {service !== '' && (
+          <Tick
+            query={query}
+            name="serviceDeductibleMax"
+            value="0"
+            text={`${service}: deductible does not apply`}
+          />
+        )}
+      </ul>
+      {service !== '' && (
+        <Amount query={query} name="serviceCopayMax" text={`${service}: highest copay, $`} />
+      )}
+    </fieldset>
   );
 }
 
@@ -141,9 +160,9 @@ async function search(query: URLSearchParams, signal: AbortSignal) {
     list({}),
     ...widened.map((name) => list({ [name]: [], facets: [name], include: [], limit: 1, cursor: undefined })),
   ]);
-  const { items, total, needsZipCode, unmatched = [], cursor: next } = page;
+  const { items, total, unmatched = [], cursor: next } = page;
   const counts = Object.assign({}, page.facets, ...others.map((other) => other.facets));
-  return { query, items, total, needsZipCode, unmatched, next, counts };
+  return { query, items, total, unmatched, next, counts };
 }
 
 /** Says which service a text with a typing error or an abbreviation was taken for, and what else it may mean. */
@@ -165,19 +184,4 @@ function Reading({ query }: { readonly query: URLSearchParams }) {
       </Link>
     </p>
   );
-}
-
-/** Begins with the plans of the newest year. Returns whether it still looks for that. */
-export function useNewestYear(query: URLSearchParams): boolean {
-  const isNew = `${query}` === `${keepHousehold(query)}`;
-  const { value, error } = useLoaded(async (signal) => {
-    if (!isNew) return undefined;
-    const { facets: counts } = await listPlans({ facets: ['planYear'], limit: 1 }, signal);
-    return `${Math.max(...(counts?.planYear ?? []).map((year) => Number(year.value)), 0) || ''}`;
-  }, `${isNew}`);
-  // Before anybody can click a link, whose address this would replace.
-  useLayoutEffect(() => {
-    if (isNew && value !== undefined) navigate(toHref({ view: 'find', planYear: value }), 'replaceState');
-  }, [isNew, value]);
-  return isNew && error === undefined;
 }

@@ -1,0 +1,47 @@
+import { useState } from 'preact/hooks';
+import { readPrivate } from '../location.ts';
+
+/** Offers the address of the view. What is private goes into its fragment, and only if the sender says so. */
+export function CopyLink() {
+  const [isPrivateIncluded, setPrivateIncluded] = useState(false);
+  const [copied, setCopied] = useState({ link: '', status: '' });
+  const { origin, pathname, search } = location;
+  const link = origin + pathname + search + (isPrivateIncluded ? `#${readPrivate()}` : '');
+  const copy = async () => {
+    try {
+      await navigator.clipboard.writeText(link);
+      setCopied({ link, status: 'Copied.' });
+    } catch {
+      // Only secure pages have a clipboard.
+      setCopied({ link, status: 'Select the link and copy it.' });
+    }
+  };
+  return (
+    <>
+      <button type="button" popovertarget="share">
+        Copy link
+      </button>
+      <section id="share" popover="auto" class="share card" aria-label="Copy link">
+        <div class="field">
+          <label for="link">Link to this view</label>
+          <input id="link" readOnly value={link} onFocus={({ currentTarget }) => currentTarget.select()} />
+        </div>
+        <label class="check">
+          <input
+            type="checkbox"
+            checked={isPrivateIncluded}
+            onChange={() => setPrivateIncluded(!isPrivateIncluded)}
+          />
+          Include income, care and tobacco use
+        </label>
+        <small>The link always has the place and the ages. Without your income, it shows full prices.</small>
+        <p class="row">
+          <button type="button" class="go" onClick={copy}>
+            Copy
+          </button>
+          <span role="status">{copied.link === link && copied.status}</span>
+        </p>
+      </section>
+    </>
+  );
+}

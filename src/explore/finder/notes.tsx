@@ -1,0 +1,34 @@
+import { isYes } from '../../plan/kind.ts';
+import type { Plan, Quote } from '../../plan/types.ts';
+import { describeCare } from './my-care.tsx';
+import { readKind } from './quotes.ts';
+import { describeShopper, readShopper } from './shopper.ts';
+
+/** Warns if one of the plans is made up. */
+export function FictionalNote({ plans }: { readonly plans: readonly Plan[] }) {
+  const isFictional = plans.some(({ attributes }) => isYes(attributes?.['fictional']));
+  return isFictional ? (
+    <p class="note banner">Fictional example plans, with made-up prices. Nobody can buy them.</p>
+  ) : null;
+}
+
+/** For whom the amounts of a quote are, what they mean, and what they assume. */
+export function OfferNotes({ query, quote }: { readonly query: URLSearchParams; readonly quote: Quote }) {
+  const shopper = readShopper(query);
+  return (
+    <section class="assumptions" aria-labelledby="assumptions">
+      <h2 id="assumptions">About these prices</h2>
+      <p>{describeShopper(shopper, quote.countyName)}</p>
+      {readKind(query) !== 'dental' && (
+        <p>
+          The estimated yearly cost is 12 premiums plus what you would pay for your care (
+          {describeCare(shopper, quote)}). The worst case is 12 premiums plus the out-of-pocket maximum; care
+          that is not covered or out of network is extra.
+        </p>
+      )}
+      {quote.assumptions.map(({ code, text }) => code !== 'fictional' && <p key={code}>{text}</p>)}
+      <p>{quote.disclaimer}</p>
+      <p>ZIP codes and cities are from GeoNames (geonames.org), licensed under CC BY 4.0.</p>
+    </section>
+  );
+}

@@ -1,0 +1,121 @@
+import type { Quote } from '../../plan/types.ts';
+import { Compared } from '../compared.tsx';
+import { Amount, Choices, FilterSheet, SortBy, Tick } from '../filters.tsx';
+import { Link, toCount } from '../parts.tsx';
+import { MyCare } from './my-care.tsx';
+import { OfferNotes } from './notes.tsx';
+import { OfferCard } from './offer-card.tsx';
+import { features, noFilters, pageSize, readPage, readSort, sorts } from './quotes.ts';
+import type { Shopper } from './shopper.ts';
+
+/** The plans of a quote, with all that narrows and sorts them. */
+export function Offers(given: {
+  readonly query: URLSearchParams;
+  readonly shopper: Shopper;
+  readonly quote: Quote;
+  readonly isDental: boolean;
+}) {
+  const { query, shopper, quote, isDental } = given;
+  const { total, facets, items } = quote;
+  const count = toCount(total, 'plan');
+  const filterCount = Object.keys(noFilters).flatMap((name) =>
+    name === 'page' ? [] : query.getAll(name),
+  ).length;
+  const { yearlyCost, worstCase, ...dentalSorts } = sorts;
+  return (
+    <div class="find">
+      <FilterSheet count={count}>
+        <Choices
+          query={query}
+          name="metalLevel"
+          title={isDental ? 'Coverage level' : 'Metal level'}
+          counts={facets?.metalLevel}
+        />
+        <Choices query={query} name="planType" title="Plan type" counts={facets?.planType} />
+        <Choices query={query} name="issuer" title="Insurer" counts={facets?.issuer} />
+        <Choices query={query} name="feature" title="Features" counts={facets?.features} names={features} />
+        <fieldset>
+          <legend>Most you want to pay</legend>
+          <Amount query={query} name="premiumMax" text="Monthly premium, $" />
+          <Amount query={query} name="deductibleMax" text="Deductible, $" />
+        </fieldset>
+        <ul>
+          <Tick query={query} name="exchange" value="any" text="Include off-exchange plans" />
+        </ul>
+      </FilterSheet>
+      <div>
+        {!isDental && <MyCare shopper={shopper} quote={quote} />}
+        <div class="tools row">
+          <h2 id="count" aria-live="polite">
+            {count}
+          </h2>
+          <button class="phone" type="button" popovertarget="filters">
+            Filters <small>{filterCount || ''}</small>
+          </button>
+          {filterCount > 0 && <Link to={noFilters}>Clear filters</Link>}
+          <SortBy sorts={isDental ? dentalSorts : sorts} value={readSort(query)} />
+        </div>
+        {total === 0 && (
+          <p class="card part">
+            {filterCount > 0
+              ? 'No plans match these filters.'
+              : `We have no such plans for your household in ${quote.countyName} for ${quote.planYear}. HealthCare.gov lists all Marketplace plans.`}
+          </p>
+        )}
+        <ol class="offers" aria-labelledby="count">
+          {items.map((item) => (
+            <OfferCard key={item.objectId} query={query} item={item} isDental={isDental} />
+          ))}
+        </ol>
+        <Pages page={readPage(query)} last={Math.max(Math.ceil(total / pageSize), 1)} />
+        <LeftOut quote={quote} />
+        <OfferNotes query={query} quote={quote} />
+        <Compared query={query} />
+      </div>
+    </div>
+  );
+}
+
+function Pages({ page, last }: { readonly page: number; readonly last: number }) {
+  if (page === 1 && last === 1) return null;
+  return (
+    <nav class="pages row" aria-label="Pages">
+      {page > 1 && (
+        <Link to={{ page: `${Math.min(page - 1, last)}` }} class="button">
+          Previous
+        </Link>
+      )}
+      <span>
+        Page {page} of {last}
+      </span>
+      {page < last && (
+        <Link to={{ page: `${page + 1}` }} class="button">
+          Next
+        </Link>
+      )}
+    </nav>
+  );
+}
+
+const reasons: Readonly<Record<Quote['leftOut'][number]['reason'], string>> = {
+  'needs-zip-code': 'it depends on your ZIP code',
+  'unknown-rate': 'we have no rate for your household',
+  'no-family-tier': 'it has no rate for a family like yours',
+  'missing-variant': 'we do not have the variant that you would get',
+};
+
+function LeftOut({ quote: { leftOut, leftOutTotal } }: { readonly quote: Quote }) {
+  if (leftOutTotal === 0) return null;
+  return (
+    <details class="note banner">
+      <summary>{toCount(leftOutTotal, 'other plan')} could not be priced</summary>
+      <ul>
+        {leftOut.map(({ objectId, planName = objectId, reason }) => (
+          <li key={objectId}>
+            {planName}: {reasons[reason]}.
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}

@@ -1,0 +1,22 @@
+import { toMoney } from '../plan/cost-sharing.ts';
+import type { QuoteItem } from '../plan/types.ts';
+import { type Limit, writeLimit } from '../plan-files/sheets/cells.ts';
+import { toCount } from './parts.tsx';
+
+type Terms = Omit<NonNullable<QuoteItem['services']>[number], 'service'>;
+
+/** Says what else decides the cost of a service, besides its price. */
+export function listTerms(terms: Terms): string[] {
+  const { limit, freeVisits, copayVisits, maxCopayDays, maxCoinsurance } = terms;
+  if (!terms.covered) return [];
+  const texts = [
+    freeVisits && `No charge for the first ${toCount(freeVisits, 'visit')}`,
+    copayVisits && `Only a copay for ${toCount(copayVisits, 'visit')}; then the deductible applies`,
+    maxCopayDays && `Copay for at most ${toCount(maxCopayDays, 'day')}`,
+    maxCoinsurance && `Coinsurance of at most ${toMoney(maxCoinsurance)}`,
+    // A quote repeats the stored limit.
+    limit && `Limit: ${writeLimit(limit as Limit)}`,
+    terms.isExcludedFromOutOfPocketLimit && 'Does not count toward the out-of-pocket maximum',
+  ];
+  return texts.flatMap((text) => text || []);
+}

@@ -1,0 +1,267 @@
+import { afterAll, expect, setDefaultTimeout, test } from 'bun:test';
+import { join } from 'node:path';
+import { removeExamples, writeExampleMarket } from '../../cli/examples.ts';
+import { startBrowser } from '../docs/browser.ts';
+import { api, instance, token } from '../support/planbase.ts';
+import { startRole } from '../support/role.ts';
+import { expectGoodView, tabTo } from './page.ts';
+
+setDefaultTimeout(90_000);
+
+// Nobody signs in here. Each of these tests continues on the page of the previous one.
+
+const org = `finder-${crypto.randomUUID()}.example`;
+const target = { instance, apiUrl: api, token: await token({ org }), print: () => {} };
+await writeExampleMarket(target, new AbortController().signal);
+const { url, stop } = await startRole('api', { PUBLIC_ORG: org, CORS_ORIGINS: api });
+const browser = await startBrowser();
+const page = await browser.context.newPage();
+page.setDefaultTimeout(20_000);
+afterAll(async () => {
+  await browser.close();
+  await stop();
+  await removeExamples(target);
+});
+
+const heading = (name: string | RegExp) => page.getByRole('heading', { name });
+const button = (name: string) => page.getByRole('button', { name, exact: true });
+const link = (name: string) => page.getByRole('link', { name, exact: true });
+const offers = page.getByRole('list', { name: /^\d+ plans?$/ }).locator('> li');
+const offer = (name: string) => offers.filter({ has: link(name) });
+const names = () => offers.getByRole('heading').allInnerTexts();
+const reduced = page.getByRole('region', { name: 'You may also get Silver 94 plans' });
+const untilCurrent = () => page.waitForFunction("document.querySelector('[aria-busy=true]') === null");
+const open = (query: string) => page.goto(`${url}/explore?${query}`);
+
+/** A mother of two in Houston. With the button, these are her six inputs. */
+const inputs = [
+  ['ZIP code, city or county', '77004'],
+  ['Your age', '34'],
+  ['Age of person 2', '8'],
+  ['Age of person 3', '5'],
+  ['Yearly household income', '$38,000'],
+] as const;
+
+/** What the API says that she pays. */
+const body = { zipCode: '77004', income: 38_000, people: [{ age: 34 }, { age: 8 }, { age: 5 }] };
+const headers = { 'content-type': 'application/json' };
+const quote = await (
+  await fetch(`${url}/v1/quotes`, { method: 'POST', headers, body: JSON.stringify(body) })
+).json();
+const silver = quote.items.find(({ variantLabel }) => variantLabel === 'Silver 94');
+const netPremium = `$${silver.netPremium.toFixed(2)}`;
+
+test('on a phone, six inputs lead to her Silver 94 plan with its net premium', async () => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open('');
+  await expectGoodView(page);
+  for (const [label, text] of inputs) await page.getByLabel(label).fill(text);
+  await button('See plans').click();
+  expect(await reduced.innerText()).toContain(`Bayou Lantern Silver\n${netPremium} a month, $0 deductible`);
+  const premium = await reduced.getByText(netPremium).boundingBox();
+  expect(premium?.y).toBeWithin(0, 820);
+  await page.setViewportSize({ width: 1280, height: 900 });
+});
+
+test('the same inputs work with a keyboard alone', async () => {
+  await open('');
+  for (const [label, text] of inputs) {
+    await tabTo(page, page.getByLabel(label));
+    await page.keyboard.type(text);
+  }
+  await page.keyboard.press('Enter');
+  await heading('Health plans in Harris County, TX for 2027').waitFor();
+  await heading(quote.subsidy.detail).waitFor();
+  await page.getByText('Your children (8 and 5) probably qualify for Medicaid or CHIP').waitFor();
+  await page.getByText('fictional examples').waitFor();
+  await reduced.waitFor();
+  await page.setViewportSize({ width: 1280, height: 1000 });
+  await page.screenshot({ path: join(instance.root, 'docs/images/explorer.png') });
+  await tabTo(page, page.getByText('How this is calculated'));
+  await page.keyboard.press('Enter');
+  await page.getByText('The poverty line for a household of 3').waitFor();
+  await expectGoodView(page);
+  await tabTo(page, reduced.getByRole('link', { name: 'Bayou Lantern Silver' }));
+  await page.keyboard.press('Enter');
+  await heading('What you pay for care').waitFor();
+  expect(await page.getByRole('main').innerText()).toMatch(
+    /Silver 94.*Deductible\s+\$0.*Primary care visit\s+\$4 copay/s,
+  );
+  expect(await page.getByRole('definition').first().innerText()).toStartWith(netPremium);
+  await expectGoodView(page);
+  await page.goBack();
+});
+
+test('lists each plan that she can buy once, with both premiums', async () => {
+  await heading('9 plans').waitFor();
+  expect(await names()).toEqual(quote.items.map(({ planName }) => planName));
+  expect((await names()).join()).not.toMatch(/Dental|Business|Catastrophic/);
+  const text = await offer('Bayou Lantern Silver').innerText();
+  for (const part of [
+    'Silver 94',
+    'Specialists need a referral',
+    netPremium,
+    `$${silver.premium} before tax credit`,
+  ]) {
+    expect(text).toContain(part);
+  }
+});
+
+test('filters by level, type, feature and deductible', async () => {
+  await page.getByLabel(/^Bronze/).check();
+  await heading('3 plans').waitFor();
+  await page.getByLabel('HSA-eligible').check();
+  await heading('1 plan').waitFor();
+  expect(await names()).toEqual(['Paper Armadillo Bronze HSA']);
+  await page.getByLabel('Deductible, $').fill('1000');
+  await page.keyboard.press('Enter');
+  await page.getByText('No plans match these filters').waitFor();
+  await link('Clear filters').click();
+  await page.getByLabel(/^PPO/).check();
+  await heading('3 plans').waitFor();
+  await link('Clear filters').click();
+  await heading('9 plans').waitFor();
+});
+
+test('finds services by everyday words, and sends a drug to the drug list', async () => {
+  await page.getByText('My care:').click();
+  const field = page.getByLabel('Show what a service costs');
+  await field.fill('Ozempic');
+  await page.getByText('check the plan’s drug list').waitFor();
+  await field.fill('therapist');
+  await field.press('Enter');
+  await offer('Bayou Lantern Silver').getByText('Mental health visit').waitFor();
+  expect(await offer('Bayou Lantern Silver').innerText()).toMatch(
+    /Specialist visit\s+\$8 copay.*Mental health visit\s+\$4 copay/s,
+  );
+});
+
+test('sorts by what a named year or her own list would cost', async () => {
+  await page.getByLabel('Care that you expect').selectOption('A lot of care');
+  await offers.first().getByText('Silver 94').waitFor();
+  await page.getByLabel('Care that you expect').selectOption('Little care');
+  await page.getByText('See or edit the list').click();
+  await page.getByLabel('More care').selectOption('Mental health visit');
+  await page.getByLabel('Times a year', { exact: true }).fill('20');
+  await page.getByLabel('Full price, $', { exact: true }).fill('150');
+  await button('Add').click();
+  // 21 visits at $4, and two prescriptions at $2.
+  await offer('Bayou Lantern Silver').getByText('$88 of it for care').waitFor();
+  await expectGoodView(page);
+});
+
+test('compares plans in her variants, and shows where the cheap one stops being cheap', async () => {
+  for (const name of ['Bayou Lantern Bronze', 'Bayou Lantern Silver', 'Paper Armadillo Gold'])
+    await page.getByLabel(`Compare ${name}`).check();
+  await link('Compare').click();
+  await page
+    .getByText(
+      /Without care, Bayou Lantern Bronze costs least. From about \$[\d,]+ of care, Bayou Lantern Silver/,
+    )
+    .waitFor();
+  expect(await page.locator('polyline').count()).toBe(3);
+  expect(await page.getByRole('row', { name: 'Monthly premium' }).innerText()).toContain(netPremium);
+  await page.getByRole('columnheader', { name: 'Silver 94' }).waitFor();
+  await expectGoodView(page);
+  await page.goBack();
+});
+
+test('a copied link restores the view, with income and care only if she chooses', async () => {
+  await button('Copy link').click();
+  const read = () => page.getByLabel('Link to this view').inputValue();
+  const plain = await read();
+  await page.getByLabel('Include income').check();
+  const whole = await read();
+  await expectGoodView(page);
+  expect(whole).toStartWith(`${plain}#`);
+  await page.goto('about:blank');
+  await page.goto(plain);
+  await heading('These are full prices').waitFor();
+  await page.goto('about:blank');
+  await page.goto(whole);
+  await offer('Bayou Lantern Silver').getByText('$88 of it for care').waitFor();
+  expect(page.url()).toBe(plain);
+  await page.reload();
+  await heading(quote.subsidy.detail).waitFor();
+  const addresses = browser.requests.map((request) => request.url().split('#')[0]);
+  expect(addresses.filter((address) => /38000|income|therap|mental|ozempic/i.test(address ?? ''))).toEqual(
+    [],
+  );
+});
+
+test('has dental plans, small-group plans and the other year in views of their own', async () => {
+  await link('Dental').click();
+  await heading('4 plans').waitFor();
+  expect(await offers.first().innerText()).toMatch(
+    /Dental \(low\).*Dental checkup for children\s+No charge/s,
+  );
+  await expectGoodView(page);
+  await link('Small-group').click();
+  await offer('Tin Windmill Business Gold').waitFor();
+  await page.getByLabel('Year of coverage').selectOption('2026');
+  await heading('Small-group plans in Harris County, TX for 2026').waitFor();
+});
+
+test('asks which county a city means, adds tobacco use, and says why there is no credit', async () => {
+  await open('');
+  await page.getByLabel('ZIP code, city or county').fill('Nowheresville');
+  await page.getByLabel('Your age').fill('40');
+  await page.getByLabel('Yearly household income').fill('200000');
+  await button('See plans').click();
+  await page.getByRole('alert').getByText('We cannot find').waitFor();
+  await page.getByLabel('ZIP code, city or county').fill('Houston');
+  await button('See plans').click();
+  await heading('Health plans in Harris County, TX').waitFor();
+  await page.getByText('There is no premium tax credit above 400%').waitFor();
+  const before = await offers.first().innerText();
+  await button('Edit household').click();
+  await page.getByLabel('Uses tobacco').check();
+  await button('See plans').click();
+  await page.getByText('Age 40 (tobacco)').first().waitFor();
+  await untilCurrent();
+  expect(await offers.first().innerText()).not.toBe(before);
+  await button('Edit household').click();
+  await page.getByLabel('ZIP code, city or county').fill('Franklin County');
+  await button('See plans').click();
+  await page.getByRole('group', { name: 'Which county' }).waitFor();
+  await expectGoodView(page);
+  await page.getByRole('button', { name: 'Franklin County, OH' }).click();
+  await page.getByText('We have no such plans for your household in Franklin County, OH').waitFor();
+});
+
+test('a released link shows medical plans that these people can buy, with the limits of a family', async () => {
+  await open('county=48201&age=45&planYear=2026');
+  await heading('9 plans').waitFor();
+  expect((await names())[0]).toBe('Bayou Lantern Bronze');
+  await open('county=48201&age=40&age=38&age=8&planYear=2026&metalLevel=Silver');
+  await heading('3 plans').waitFor();
+  expect(await offers.first().innerText()).toMatch(/Out-of-pocket maximum\s+\$17,800\s+\$8,900 per person/);
+});
+
+test('says when the connection is lost, and recovers', async () => {
+  await browser.context.setOffline(true);
+  await page.getByLabel(/^Gold/).check();
+  await page.getByRole('alert').getByText('The server is not responding').waitFor();
+  await browser.context.setOffline(false);
+  await heading('5 plans').waitFor();
+  // The browser reports requests that have failed.
+  expect(browser.problems.splice(0).filter((text) => !text.includes('ERR_INTERNET_DISCONNECTED'))).toEqual(
+    [],
+  );
+});
+
+test.each(['list=all', 'view=files', 'view=follow'])('%s is for people who sign in', async (query) => {
+  await open(query);
+  await page.getByRole('main').getByRole('button', { name: 'Sign in' }).waitFor();
+});
+
+test('examples/finder.html quotes from another origin, in under 60 lines', async () => {
+  const html = await Bun.file(join(instance.root, 'examples/finder.html')).text();
+  expect(html.split('\n').length).toBeLessThan(60);
+  await page.route(`${api}/finder.html`, (route) => route.fulfill({ contentType: 'text/html', body: html }));
+  await page.goto(`${api}/finder.html`);
+  for (const [label, text] of Object.entries({ API: url, ZIP: '77004', Ages: '34, 8, 5', income: '38000' }))
+    await page.getByLabel(label).fill(text);
+  await button('See plans').click();
+  await page.getByText(`Bayou Lantern Silver (Silver 94): ${netPremium} a month`).waitFor();
+});
