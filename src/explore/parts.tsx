@@ -1,14 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-
-
 import type { ChangeLine } from '../plan/describe.ts';
-
-
 import { variantLabels } from '../plan/id.ts';
 import type { QuoteItem } from '../plan/types.ts';
-
-
 import type { Loading } from './api.ts';
 import { type Query, toHref } from './location.ts';
 

@@ -13,12 +13,15 @@ setDefaultTimeout(90_000);
 const org = `finder-${crypto.randomUUID()}.example`;
 const target = { instance, apiUrl: api, token: await token({ org }), print: () => {} };
 await writeExampleMarket(target, new AbortController().signal);
-const { url, stop } = await startRole('api', { PUBLIC_ORG: org, CORS_ORIGINS: api });
+const example = Bun.file(join(instance.root, 'examples/finder.html'));
+const site = Bun.serve({ hostname: '127.0.0.1', port: 0, fetch: () => new Response(example) });
+const { url, stop } = await startRole('api', { PUBLIC_ORG: org, CORS_ORIGINS: site.url.origin });
 const browser = await startBrowser();
 const page = await browser.context.newPage();
-page.setDefaultTimeout(20_000);
+page.setDefaultTimeout(6_000);
 afterAll(async () => {
   await browser.close();
+  await site.stop();
   await stop();
   await removeExamples(target);
 });
@@ -101,7 +104,7 @@ test('lists each plan that she can buy once, with both premiums', async () => {
     'Silver 94',
     'Specialists need a referral',
     netPremium,
-    `$${silver.premium} before tax credit`,
+    `$${silver.premium} before credit`,
   ]) {
     expect(text).toContain(part);
   }
@@ -189,6 +192,13 @@ test('a copied link restores the view, with income and care only if she chooses'
   );
 });
 
+test('includes her children if she says that they get no CHIP', async () => {
+  await page.getByRole('button', { name: 'Recalculate if not eligible' }).click();
+  await offer('Bayou Lantern Silver').getByText('$1,800 per person').waitFor();
+  await button('Undo').click();
+  await heading(quote.subsidy.detail).waitFor();
+});
+
 test('has dental plans, small-group plans and the other year in views of their own', async () => {
   await link('Dental').click();
   await heading('4 plans').waitFor();
@@ -196,13 +206,13 @@ test('has dental plans, small-group plans and the other year in views of their o
     /Dental \(low\).*Dental checkup for children\s+No charge/s,
   );
   await expectGoodView(page);
-  await link('Small-group').click();
+  await link('Small group').click();
   await offer('Tin Windmill Business Gold').waitFor();
   await page.getByLabel('Year of coverage').selectOption('2026');
   await heading('Small-group plans in Harris County, TX for 2026').waitFor();
 });
 
-test('asks which county a city means, adds tobacco use, and says why there is no credit', async () => {
+test('finds Houston, asks which county is meant, adds tobacco use, and says why there is no credit', async () => {
   await open('');
   await page.getByLabel('ZIP code, city or county').fill('Nowheresville');
   await page.getByLabel('Your age').fill('40');
@@ -256,10 +266,8 @@ test.each(['list=all', 'view=files', 'view=follow'])('%s is for people who sign 
 });
 
 test('examples/finder.html quotes from another origin, in under 60 lines', async () => {
-  const html = await Bun.file(join(instance.root, 'examples/finder.html')).text();
-  expect(html.split('\n').length).toBeLessThan(60);
-  await page.route(`${api}/finder.html`, (route) => route.fulfill({ contentType: 'text/html', body: html }));
-  await page.goto(`${api}/finder.html`);
+  expect((await example.text()).split('\n').length).toBeLessThan(60);
+  await page.goto(site.url.href);
   for (const [label, text] of Object.entries({ API: url, ZIP: '77004', Ages: '34, 8, 5', income: '38000' }))
     await page.getByLabel(label).fill(text);
   await button('See plans').click();

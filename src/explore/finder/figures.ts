@@ -10,20 +10,21 @@ export interface Figure {
   readonly notes: readonly string[];
 }
 
-/** @param notes each a pattern and the amount for its `$`; left out if there is no amount */
-function toFigure(
-  name: string,
-  amount: number | undefined,
-  notes: Readonly<Record<string, number | undefined>> = {},
-): Figure {
-  return {
-    name,
-    amount,
-    text: amount === undefined ? 'Unknown' : toDollars(amount),
-    notes: Object.entries(notes).flatMap(([pattern, value]) =>
-      value === undefined ? [] : [pattern.replace('$', () => toDollars(value))],
-    ),
-  };
+/** Each a text, and the amount for its `$`. */
+type Notes = Readonly<Record<string, number | undefined>>;
+
+/** Leaves out notes without an amount. */
+const listNotes = (notes: Notes): string[] =>
+  Object.entries(notes).flatMap(([text, amount]) => (amount === undefined ? [] : [text.replace('$', () => toDollars(amount))]));
+
+function toFigure(name: string, amount: number | undefined, notes: Notes = {}): Figure {
+  return { name, amount, text: amount === undefined ? 'Unknown' : toDollars(amount), notes: listNotes(notes) };
+}
+
+/** A family may have only an amount for each person. */
+function toLimit(name: string, whole: number | undefined, perPerson: number | undefined): Figure {
+  if (whole !== undefined || perPerson === undefined) return toFigure(name, whole, { '$ per person': perPerson });
+  return { name, amount: undefined, text: toDollars(perPerson), notes: ['per person'] };
 }
 
 /** Returns what a plan costs a household. */
@@ -32,17 +33,14 @@ export function listOfferFigures(item: QuoteItem, isDental: boolean): Figure[] {
     name: 'Monthly premium',
     amount: item.netPremium,
     text: toPremium(item.netPremium),
-    notes: item.credit > 0 ? [`${toPremium(item.premium)} before tax credit`] : [],
+    notes: item.credit > 0 ? [`${toPremium(item.premium)} before credit`] : [],
   };
-  const deductible = toFigure('Deductible', item.deductible, {
-    '$ per person': item.deductiblePerPerson,
-    'Drugs: $': item.drugDeductible,
-    'Drugs: $ per person': item.drugDeductiblePerPerson,
-  });
+  const medical = toLimit('Deductible', item.deductible, item.deductiblePerPerson);
+  const drugs = listNotes({ 'Drugs: $': item.drugDeductible, 'Drugs: $ per person': item.drugDeductiblePerPerson });
+  const deductible = { ...medical, notes: [...medical.notes, ...drugs] };
   // The maximum of a dental plan protects only children, so it is no worst case.
-  const maximum = toFigure(`Out-of-pocket maximum${isDental ? ' for children' : ''}`, item.outOfPocketLimit, {
-    '$ per person': item.outOfPocketLimitPerPerson,
-  });
+  const maximumName = isDental ? 'Out-of-pocket maximum for children' : 'Out-of-pocket maximum';
+  const maximum = toLimit(maximumName, item.outOfPocketLimit, item.outOfPocketLimitPerPerson);
   if (isDental) return [premium, deductible, maximum];
   const year = toFigure('Estimated yearly cost', item.yearlyCost, { '$ of it for care': item.careCost });
   return [premium, year, toFigure('Worst case', item.worstCase), deductible, maximum];

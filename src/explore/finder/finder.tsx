@@ -59,7 +59,7 @@ function Results({ query }: { readonly query: URLSearchParams }) {
         <span class="row push">
           {quote !== undefined && <YearChoice quote={quote} />}
           <button type="button" aria-expanded={isEditing} onClick={() => setEditing(!isEditing)}>
-            Edit<span class="wide"> household</span>
+            <span>Edit<span class="wide"> household</span></span>
           </button>
           <CopyLink />
         </span>
@@ -93,7 +93,7 @@ function Results({ query }: { readonly query: URLSearchParams }) {
                   href={toHref({ ...noFilters, kind: name, compare: '', sort: '' })}
                   aria-current={name === kind ? 'page' : undefined}
                 >
-                  {text.replace(' plans', '')}
+                  {text.replace(' plans', '').replace('-', ' ')}
                 </a>
               ))}
             </nav>

@@ -137,6 +137,7 @@ function NewCare({ onAdd }: { readonly onAdd: (entry: Care) => void }) {
         event.preventDefault();
         const data = new FormData(event.currentTarget);
         onAdd({ service, count: Number(data.get('count')), price: Number(data.get('price')) });
+        event.currentTarget.reset();
         setService('');
       }}
     >
@@ -158,8 +159,8 @@ function NewCare({ onAdd }: { readonly onAdd: (entry: Care) => void }) {
       <label>
         Full price, $
         <input
-          {...priceRange}
           key={service}
+          {...priceRange}
           name="price"
           defaultValue={`${findDefaultPrice(service) ?? ''}`}
         />

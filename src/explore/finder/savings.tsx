@@ -86,7 +86,7 @@ function Programs({ shopper, quote }: { readonly shopper: Shopper; readonly quot
               class="link"
               onClick={() => override((index) => has(index) || people[index]?.hasNoProgram === true)}
             >
-              Not eligible for {name}?
+              Recalculate if not eligible<span class="hide"> for {name}</span>
             </button>
           </p>
         );
