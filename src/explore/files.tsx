@@ -141,7 +141,8 @@ function Download({ query, state }: { readonly query: URLSearchParams; readonly 
       <h2 id="download">Get a file to edit</h2>
       <p>
         {words === '' ? 'All plans' : `The plans of your list: ${words}`}.{' '}
-        {words !== '' && <a href="?view=files">All plans</a>} <Link to={{ view: 'find' }}>Choose others</Link>
+        {words !== '' && <a href="?view=files">All plans</a>}{' '}
+        <Link to={{ view: '', list: 'all' }}>Choose others</Link>
       </p>
       <Loaded of={found}>
         {({ total = 0 }) => (

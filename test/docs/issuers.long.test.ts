@@ -42,7 +42,7 @@ test.each(issuerNames)('/docs and /explore get a usable token from %s', async (n
     return (await request.headerValue('authorization')) ?? '';
   };
 
-  await page.goto(`${pages.url}/explore`);
+  await page.goto(`${pages.url}/explore?list=all`);
   const explored = nextToken();
   await page.getByRole('button', { name: 'Sign in' }).click();
 

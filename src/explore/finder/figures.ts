@@ -15,15 +15,23 @@ type Notes = Readonly<Record<string, number | undefined>>;
 
 /** Leaves out notes without an amount. */
 const listNotes = (notes: Notes): string[] =>
-  Object.entries(notes).flatMap(([text, amount]) => (amount === undefined ? [] : [text.replace('$', () => toDollars(amount))]));
+  Object.entries(notes).flatMap(([text, amount]) =>
+    amount === undefined ? [] : [text.replace('$', () => toDollars(amount))],
+  );
 
 function toFigure(name: string, amount: number | undefined, notes: Notes = {}): Figure {
-  return { name, amount, text: amount === undefined ? 'Unknown' : toDollars(amount), notes: listNotes(notes) };
+  return {
+    name,
+    amount,
+    text: amount === undefined ? 'Unknown' : toDollars(amount),
+    notes: listNotes(notes),
+  };
 }
 
 /** A family may have only an amount for each person. */
 function toLimit(name: string, whole: number | undefined, perPerson: number | undefined): Figure {
-  if (whole !== undefined || perPerson === undefined) return toFigure(name, whole, { '$ per person': perPerson });
+  if (whole !== undefined || perPerson === undefined)
+    return toFigure(name, whole, { '$ per person': perPerson });
   return { name, amount: undefined, text: toDollars(perPerson), notes: ['per person'] };
 }
 
@@ -36,7 +44,10 @@ export function listOfferFigures(item: QuoteItem, isDental: boolean): Figure[] {
     notes: item.credit > 0 ? [`${toPremium(item.premium)} before credit`] : [],
   };
   const medical = toLimit('Deductible', item.deductible, item.deductiblePerPerson);
-  const drugs = listNotes({ 'Drugs: $': item.drugDeductible, 'Drugs: $ per person': item.drugDeductiblePerPerson });
+  const drugs = listNotes({
+    'Drugs: $': item.drugDeductible,
+    'Drugs: $ per person': item.drugDeductiblePerPerson,
+  });
   const deductible = { ...medical, notes: [...medical.notes, ...drugs] };
   // The maximum of a dental plan protects only children, so it is no worst case.
   const maximumName = isDental ? 'Out-of-pocket maximum for children' : 'Out-of-pocket maximum';

@@ -59,7 +59,9 @@ function Results({ query }: { readonly query: URLSearchParams }) {
         <span class="row push">
           {quote !== undefined && <YearChoice quote={quote} />}
           <button type="button" aria-expanded={isEditing} onClick={() => setEditing(!isEditing)}>
-            <span>Edit<span class="wide"> household</span></span>
+            <span>
+              Edit<span class="wide"> household</span>
+            </span>
           </button>
           <CopyLink />
         </span>

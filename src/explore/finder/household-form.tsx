@@ -82,7 +82,9 @@ export function HouseholdForm(given: {
       </div>
       <fieldset>
         <legend>Who is in your household?</legend>
-        <small>Enter everyone’s age on the first day of coverage. A new line appears for the next person.</small>
+        <small>
+          Enter everyone’s age on the first day of coverage. A new line appears for the next person.
+        </small>
         {rows.map((draft, index) => (
           <PersonRow
             key={index}
@@ -158,7 +160,7 @@ export function HouseholdForm(given: {
         {choices.length > 0 && (
           <fieldset class="choices">
             <legend>Which county do you live in?</legend>
-<small>If yours is missing, enter your ZIP code or add your state.</small>
+            <small>If yours is missing, enter your ZIP code or add your state.</small>
             {choices.map(({ county, name, city }) => (
               <button key={county} type="submit" value={county}>
                 {name} {city !== undefined && <small>{city}</small>}
