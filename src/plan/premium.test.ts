@@ -69,6 +69,12 @@ test('with tiers and rates by age, tiers apply unless only children enroll', () 
   expect([[40, 8], [8], [8, 5]].map((ages) => price(both, ages))).toEqual([136000, 32960, 65920]);
 });
 
+test("adults whom no tier fits never pay a child's rate", () => {
+  const adults = [50, 48, 26];
+  expect(price({ ...byTier, prices: { 0: 329.6 } }, adults)).toBe('no-family-tier');
+  expect(price({ ...byTier, prices: { 0: 329.6, 21: 800 } }, adults)).toBe(240000);
+});
+
 test('rates for part of a county need a ZIP code in that part', () => {
   const part = { ...byAge, counties: [], zipCodes: { [county]: ['12007', '122'] } };
   const premiums = ['12007', '12299', '12008', undefined].map((zipCode) => price(part, [21], { zipCode }));

@@ -130,14 +130,24 @@ export function lowestPremium(planRates: readonly Rates[], household: Household)
   return premiums.length === 0 ? undefined : Math.min(...premiums);
 }
 
-/** A premium is by age or by family tier, never both. Where a plan has both (New York), rates by age are for children alone. */
+/**
+ * A premium is by age or by family tier, never both. Where a plan has both (New York), rates by age are for children
+ * alone. Adults whom no tier fits pay by age only if the plan has rates for adults.
+ */
 export function priceHousehold(rates: Rates, household: Household): number | NoPremium {
   if (rates.byTier === undefined) return priceByAge(rates, household);
   const byTier = priceByTier(rates, household);
   if (rates.byAge === undefined) return byTier;
   const byAge = priceByAge(rates, household);
   if (hasOnlyChildren(household)) return byAge === 'not-sold' ? byTier : byAge;
-  return typeof byTier === 'number' || byAge === 'not-sold' ? byTier : byAge;
+  if (typeof byTier === 'number' || byAge === 'not-sold') return byTier;
+  return hasAdultRates(rates.byAge) ? byAge : byTier;
+}
+
+/** A child-only rate without a last age runs on through all ages. */
+function hasAdultRates(byAge: Int32Array): boolean {
+  const first = toBandIndex(adultAge);
+  return byAge.subarray(first).some((rate) => rate !== byAge[first - 1]);
 }
 
 function priceByTier({ byTier, byAge, lastAge }: Rates, { tier, oldestAge }: Household): number | NoPremium {
