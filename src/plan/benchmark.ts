@@ -3,7 +3,7 @@
  * would give a wrong credit, so whatever is unknown about a plan that could matter gives no benchmark at all.
  */
 import { isOfferedTo, priceCard } from './eligibility.ts';
-import { type Household, type Person, toHousehold } from './household.ts';
+import { type Household, type Person, toTobaccoFreeHousehold } from './household.ts';
 import { countsTowardBenchmark } from './kind.ts';
 import type { Market } from './market.ts';
 import { takeShare } from './money.ts';
@@ -98,7 +98,7 @@ function priceAll(
   people: readonly Person[],
 ): Candidate[] | NoBenchmark {
   if (missing !== undefined) return { reason: 'missing-plan', objectId: missing };
-  const household = toHousehold(people.map(({ age, relationship }) => ({ age, relationship })));
+  const household = toTobaccoFreeHousehold(people);
   const candidates: Candidate[] = [];
   for (const card of cards) {
     const { plan } = card;

@@ -33,7 +33,10 @@ export type FamilyTier = (typeof familyTiers)[number];
 export const adultAge = 21;
 /** Children can stay on a parent's plan until they turn 26 (45 CFR 147.120). */
 const independentAge = 26;
+/** By age, only the oldest children pay (45 CFR 147.102(c)(1)). */
 const maxPayingChildren = 3;
+/** Tiers exist for none, one, two, and three or more children. */
+const tiersPerAdultCount = 4;
 
 export function toHousehold(people: readonly Person[]): Household {
   const oldestFirst = people.toSorted((a, b) => b.age - a.age);
@@ -45,6 +48,10 @@ export function toHousehold(people: readonly Person[]): Household {
     oldestAge: oldestFirst[0]?.age ?? 0,
   };
 }
+
+/** The tax credit is calculated from premiums without tobacco surcharges (26 CFR 1.36B-3(e)). */
+export const toTobaccoFreeHousehold = (people: readonly Person[]): Household =>
+  toHousehold(people.map(({ age, relationship }) => ({ age, relationship })));
 
 export const hasOnlyChildren = ({ oldestAge }: Household): boolean => oldestAge < adultAge;
 
@@ -60,6 +67,6 @@ function findTier(oldestFirst: readonly Person[]): FamilyTier | undefined {
     else if (age >= independentAge) return undefined;
   }
   if (adults === 0 || adults > 2) return undefined;
-  const children = Math.min(oldestFirst.length - adults, maxPayingChildren);
-  return familyTiers[(adults - 1) * (maxPayingChildren + 1) + children];
+  const children = Math.min(oldestFirst.length - adults, tiersPerAdultCount - 1);
+  return familyTiers[(adults - 1) * tiersPerAdultCount + children];
 }

@@ -1,7 +1,7 @@
 /** The plans that a household can buy, each once, with their premiums in cents. */
 import type { Assistance } from './assistance.ts';
 import { isOfferedTo, priceCard } from './eligibility.ts';
-import { type Household, toHousehold } from './household.ts';
+import { type Household, toHousehold, toTobaccoFreeHousehold } from './household.ts';
 import type { Variant } from './id.ts';
 import type { Market } from './market.ts';
 import { takeShare } from './money.ts';
@@ -36,7 +36,7 @@ export function findOffers(
   const { exchange = 'on', hasCatastrophicExemption } = request;
   const household = toHousehold(enrollees);
   const nonSmokers = enrollees.some(({ usesTobacco }) => usesTobacco)
-    ? toHousehold(enrollees.map(({ age, relationship }) => ({ age, relationship })))
+    ? toTobaccoFreeHousehold(enrollees)
     : undefined;
   const amount = credit?.amount ?? 0;
   const offers: Offer[] = [];
