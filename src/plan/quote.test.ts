@@ -72,6 +72,16 @@ describe('the credit', () => {
     expect(byName(ask(market, { credit: 340 }), 'netPremium')).toEqual({ extras: 35, plain: 30 });
   });
 
+  test('that the caller enters says if cost-sharing reductions are unknown', () => {
+    const isNoted = (request, options) =>
+      ask(plans, { credit: 300, ...request }, options).assumptions.some(
+        ({ code }) => code === 'no-cost-sharing-reductions',
+      );
+    expect(isNoted({ income: undefined })).toBe(true);
+    expect(isNoted({}, { planYear: 2040 })).toBe(true);
+    expect(isNoted({})).toBe(false);
+  });
+
   test('counts three of four children, and two plans at one price as two', () => {
     expect(ask(plans, { income: 150000, people: [45, 44, 17, 15, 9, 4] }).subsidy).toMatchObject({
       benchmark: 1949.4,

@@ -112,6 +112,13 @@ function listAssumptions(
       'credit-eligibility',
       'A tax credit requires an eligible immigration status, a joint tax return if you are married, and no affordable offer of coverage from an employer.',
     );
+    if (credit.given === 'credit' && credit.basis === undefined) {
+      const cause = request.income === undefined ? 'without your income' : 'for this year or state';
+      add(
+        'no-cost-sharing-reductions',
+        `Cost-sharing reductions cannot be calculated ${cause}. Your deductible and copays may be lower than shown.`,
+      );
+    }
     if (request.exchange === 'off' || request.exchange === 'any') {
       add('off-exchange', 'Off-exchange plans get no tax credit or cost-sharing reductions.');
     }
