@@ -1,6 +1,6 @@
 import { type Person, toHousehold } from '../plan/household.ts';
 import { appliesAt, monthlyPremium, type Place } from '../plan/premium.ts';
-import { toListedCosts } from '../plan/rate-card.ts';
+import { toListedCosts } from '../plan/yearly-cost.ts';
 import { maxCountyPlans, tooManyPlans } from './find-plans.ts';
 import type { MarketReader } from './market-reader.ts';
 

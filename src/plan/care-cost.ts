@@ -65,6 +65,12 @@ export function findLimits(
   return { perPerson: limits[perPerson] ?? limits[name], family: limits[family] };
 }
 
+/** Returns the amount for the household as a whole, in dollars; undefined if the plan states none. */
+export function findHouseholdLimit({ limits }: PlanCard, size: number, name: keyof typeof familyNames) {
+  const { perPerson, family } = findLimits(limits, size, name);
+  return size === 1 ? perPerson : family;
+}
+
 const familyNames = {
   deductible: ['familyDeductible', 'familyDeductiblePerPerson'],
   drugDeductible: ['familyDrugDeductible', 'familyDrugDeductiblePerPerson'],

@@ -176,6 +176,3 @@ function priceByAge(
   }
   return isKnown ? sum : 'unknown-rate';
 }
-
-/** The yearly cost is 12 premiums plus the cost of care. */
-export const yearlyCost = (premium: number, careCost: number): number => 12 * premium + careCost;

@@ -1,31 +1,22 @@
 /** A plan as a quote shows it. */
-import { type CareCost, findLimits, priceCare, sumCareCost, type Use } from './care-cost.ts';
+import {
+  type CareCost,
+  findHouseholdLimit,
+  findLimits,
+  priceCare,
+  sumCareCost,
+  type Use,
+} from './care-cost.ts';
 import { variantLabels } from './id.ts';
-import { fromCents, toCents } from './money.ts';
+import { fromCents } from './money.ts';
 import type { Offer } from './offers.ts';
-import { yearlyCost } from './premium.ts';
-import type { PlanCard } from './rate-card.ts';
 import type { Note, QuoteItem } from './types.ts';
+import { findWorstCase, yearlyCost } from './yearly-cost.ts';
 
 /** One list for each person who enrolls. */
 export type HouseholdCare = readonly (readonly Use[])[];
 
 export const netPremium = ({ premium, credit }: Offer): number => premium - credit;
-
-/** Returns the amount for the household as a whole, in dollars; undefined if the plan states none. */
-export function findHouseholdLimit(
-  { limits }: PlanCard,
-  size: number,
-  name: Parameters<typeof findLimits>[2],
-) {
-  const { perPerson, family } = findLimits(limits, size, name);
-  return size === 1 ? perPerson : family;
-}
-
-export function findWorstCase(offer: Offer, size: number): number | undefined {
-  const maximum = findHouseholdLimit(offer.plan, size, 'outOfPocketLimit');
-  return maximum === undefined ? undefined : yearlyCost(netPremium(offer), toCents(maximum));
-}
 
 export function findYearlyCost(offer: Offer, cost: ReturnType<typeof priceCare>): number | undefined {
   return 'unknownService' in cost ? undefined : yearlyCost(netPremium(offer), sumCareCost(cost));
@@ -43,9 +34,8 @@ export function toItem(
   const size = care.length;
   const cost = priceCare(plan, care);
   const known = 'unknownService' in cost || care.every((uses) => uses.length === 0) ? undefined : cost;
-  const perPerson = (name: 'deductible' | 'outOfPocketLimit') =>
+  const perPerson = (name: 'deductible' | 'drugDeductible' | 'outOfPocketLimit') =>
     size === 1 ? undefined : findLimits(plan.limits, size, name).perPerson;
-  const drugs = findLimits(plan.limits, size, 'drugDeductible');
   return {
     objectId: plan.objectId,
     planName: plan.planName,
@@ -60,11 +50,11 @@ export function toItem(
     careCost: known && fromCents(sumCareCost(known)),
     careCostParts: known && toParts(known),
     yearlyCost: toAmount(findYearlyCost(offer, cost)),
-    worstCase: toAmount(findWorstCase(offer, size)),
+    worstCase: toAmount(findWorstCase(plan, netPremium(offer), size)),
     deductible: findHouseholdLimit(plan, size, 'deductible'),
     deductiblePerPerson: perPerson('deductible'),
-    drugDeductible: size === 1 ? drugs.perPerson : drugs.family,
-    drugDeductiblePerPerson: size === 1 ? undefined : drugs.perPerson,
+    drugDeductible: findHouseholdLimit(plan, size, 'drugDeductible'),
+    drugDeductiblePerPerson: perPerson('drugDeductible'),
     outOfPocketLimit: findHouseholdLimit(plan, size, 'outOfPocketLimit'),
     outOfPocketLimitPerPerson: perPerson('outOfPocketLimit'),
     isHsaEligible: plan.isHsaEligible,

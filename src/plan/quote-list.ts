@@ -1,18 +1,13 @@
 /** Filters, counts and sorts the offers of a quote. */
-import { priceCare } from './care-cost.ts';
+import { findHouseholdLimit, priceCare } from './care-cost.ts';
 import { parseObjectId, splitVariant, toObjectId } from './id.ts';
 import { toMetal } from './kind.ts';
 import { toCents } from './money.ts';
 import type { Offer } from './offers.ts';
-import {
-  findHouseholdLimit,
-  findWorstCase,
-  findYearlyCost,
-  type HouseholdCare,
-  netPremium,
-} from './quote-item.ts';
+import { findYearlyCost, type HouseholdCare, netPremium } from './quote-item.ts';
 import type { PlanCard } from './rate-card.ts';
 import type { Quote, QuoteRequest } from './types.ts';
+import { findWorstCase } from './yearly-cost.ts';
 
 type Filter = NonNullable<QuoteRequest['filter']>;
 /** For each property of a filter, whether an offer meets it. */
@@ -103,7 +98,7 @@ export function sortOffers(
     netPremium,
     premium: (offer: Offer) => offer.premium,
     yearlyCost: (offer: Offer) => findYearlyCost(offer, priceCare(offer.plan, care)),
-    worstCase: (offer: Offer) => findWorstCase(offer, care.length),
+    worstCase: (offer: Offer) => findWorstCase(offer.plan, netPremium(offer), care.length),
     deductible: ({ plan }: Offer) => findHouseholdLimit(plan, care.length, 'deductible'),
     outOfPocketLimit: ({ plan }: Offer) => findHouseholdLimit(plan, care.length, 'outOfPocketLimit'),
   };

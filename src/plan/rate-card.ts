@@ -3,8 +3,7 @@
  * `RateCard`s of all its counties share it.
  */
 import { findKind, isYes, type PlanKind } from './kind.ts';
-import { toCents } from './money.ts';
-import { coversPartOf, type Rates, toRates, yearlyCost } from './premium.ts';
+import { coversPartOf, type Rates, toRates } from './premium.ts';
 import type { Benefit, CostShares, Plan } from './types.ts';
 
 /** What a member pays for a service in the first network tier. In dollars, as stored. */
@@ -150,14 +149,3 @@ export function toRateCard(plan: PlanCard, county: string): RateCard | undefined
 
 /** An estimate of the memory that a rate card holds, in bytes, without its plan card. */
 export const measureRateCard = ({ rates }: RateCard): number => 96 + 8 * rates.length;
-
-/** The yearly costs that lists show, in cents. Undefined where the plan lacks the amount. */
-export function toListedCosts({ limits, diabetesCost }: PlanCard, premium: number, householdSize: number) {
-  const add = (dollars: number | undefined) =>
-    dollars === undefined ? undefined : yearlyCost(premium, toCents(dollars));
-  return {
-    yearWithoutCare: yearlyCost(premium, 0),
-    yearWithDiabetes: add(diabetesCost),
-    yearAtMost: add(householdSize > 1 ? limits.familyOutOfPocketLimit : limits.outOfPocketLimit),
-  };
-}
