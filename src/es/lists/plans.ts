@@ -210,7 +210,7 @@ type InnerHits = Readonly<Record<string, { readonly hits: { readonly hits: reado
 
 /** Returns the names of services, which are two relations below the plan, and of benefits. */
 function readHighlights(found: unknown): string[] {
-  // The inner hits that `service-names.ts` requests.
+  // The inner hits that `clauses.ts` requests.
   const { linkedPlanService: services, benefit: benefits } = (found ?? {}) as InnerHits;
   const named = (services?.hits.hits ?? []).flatMap(
     ({ inner_hits: inner }) => inner?.['linkedService']?.hits.hits ?? [],

@@ -85,7 +85,7 @@ export function compileHighlight({
 }
 
 /** Lists the fields of a document that a search requests. */
-export function listSourceFields(wanted: Schemas['SearchSource'] | undefined): string[] {
+function listSourceFields(wanted: Schemas['SearchSource'] | undefined): string[] {
   if (wanted === false) return [];
   const { includes = sourceFields, excludes = [] } = toSelection(wanted);
   return sourceFields.filter((field) => includes.includes(field) && !excludes.includes(field));
