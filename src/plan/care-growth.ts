@@ -1,8 +1,8 @@
 /** How a plan's yearly cost grows with one person's care. The care is the same for every plan. Amounts are in cents. */
 import { priceCare, sumCareCost, type Use } from './care-cost.ts';
 import { listUses } from './care-years.ts';
-import { yearlyCost } from './premium.ts';
 import type { PlanCard } from './rate-card.ts';
+import { yearlyCost } from './yearly-cost.ts';
 
 /** The full prices of care for which the cost is calculated: $0 to $30,000. */
 export const careAmounts = Array.from({ length: 61 }, (_, step) => step * 50_000);
