@@ -80,6 +80,16 @@ test.each([
   expect(await convertRates(rows)).toEqual({ rates, said: [] });
 });
 
+test('a few ages from the youngest to the oldest begin age bands', async () => {
+  const withRateAt40 = (rate) => convertRates(['0-14,100', '21,200', `40,${rate}`, '64 and over,600']);
+  expect(await withRateAt40(300)).toEqual({
+    rates: { prices: { 0: 100, 21: 200, 40: 300, 64: 600 } },
+    said: [expect.stringContaining('Each rate holds until the next listed age')],
+  });
+  for (const rate of ['', '#N/A']) expect((await withRateAt40(rate)).rates.unknownAges).toContain(63);
+  expect((await convertRates(['0-14,100', '21,200'])).rates.unknownAges).toContain(22);
+});
+
 test('a child-only plan needs no rates for adults', async () => {
   expect(await convertRates(['0-20,30'], 'Allows Child-Only')).toEqual({
     rates: { prices: { 0: 30 }, lastAge: 20 },

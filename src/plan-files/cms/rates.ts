@@ -4,6 +4,7 @@ import { ageBands } from '../../plan/premium.ts';
 import { readAmount, readDay, readRatingArea, readWhole, readYear } from '../sheets/cells.ts';
 import type { Notation } from '../sheets/notation.ts';
 import type { Row } from '../sheets/row.ts';
+import { nameTable } from '../sheets/row.ts';
 import type { CmsFile } from './kinds.ts';
 import { type Reader, type States, visitRows } from './rows.ts';
 import { getOrAdd, readName } from './values.ts';
@@ -31,6 +32,7 @@ export class RateList {
   ): void {
     const cell = row.cell(column, parse);
     const rate = cell.kind === 'unreadable' ? unknown : cell.value;
+    for (const at of positions) this.#rows[at] ||= number;
     if (rate === undefined) return;
     for (const at of positions) {
       const earlier = this.rates[at] ?? absent;
@@ -45,6 +47,11 @@ export class RateList {
         this.rates[at] = unknown;
       }
     }
+  }
+
+  /** Whether the file has a row for this position, even if its cell is blank. */
+  hasRow(at: number): boolean {
+    return this.#rows[at] !== 0;
   }
 }
 
@@ -62,6 +69,7 @@ export interface RateGroup {
   ratesTobacco?: true;
   /** Whether "65 and over" has a placeholder. */
   endsAt64?: true;
+  hasUnreadableAge?: true;
 }
 
 /** By `toRateKey`. */
@@ -92,7 +100,32 @@ export async function* readRates(file: CmsFile, states: States): Reader<PlanRate
     }
     if (last !== undefined) addRates(last.group, row, place.row);
   });
+  const banded = [...plans.values()].flat().filter(hasWideBands);
+  for (const group of banded) fillBands(group);
+  if (banded.length > 0) {
+    const text = `${nameTable(file.table)} lists only a few ages for some plans. Each rate holds until the next listed age.`;
+    yield { kind: 'note', text };
+  }
   return plans;
+}
+
+const maxWideBands = 12;
+
+/**
+ * A handful of ages from the youngest to the oldest are the starts of age bands, as in a table of premiums. A list that
+ * was cut off or has lost some rows looks different, and its missing ages stay unknown.
+ */
+function hasWideBands({ byAge, hasUnreadableAge }: RateGroup): boolean {
+  if (byAge === undefined || hasUnreadableAge) return false;
+  const listed = ageBands.filter((_, at) => byAge.hasRow(at));
+  return listed.length <= maxWideBands && listed[0] === ageBands[0] && listed.at(-1) === ageBands.at(-1);
+}
+
+function fillBands({ byAge, tobaccoByAge }: RateGroup): void {
+  for (let at = 1; at < ageBands.length; at++) {
+    if (byAge?.hasRow(at)) continue;
+    for (const list of [byAge, tobaccoByAge]) list?.rates.copyWithin(at, at - 1, at);
+  }
 }
 
 function openGroup(plans: Map<string, RateGroup[]>, row: Row): RateGroup | undefined {
@@ -127,7 +160,10 @@ function addRates(group: RateGroup, row: Row, number: number): void {
   }
   group.byAge ??= new RateList(ageBands.length);
   const ages = row.require('Age', readAges);
-  if (ages === undefined) return;
+  if (ages === undefined) {
+    group.hasUnreadableAge = true;
+    return;
+  }
   if (ages.from > 64 && row.read('IndividualRate', readAgeRate) === notSold) {
     group.endsAt64 = true;
     return;
