@@ -70,7 +70,7 @@ const maxLength = 64;
 
 /** Returns the code of a service, which is the same in every plan. */
 function toServiceCode(name: string): string {
-  return codes[name] ?? spell(name.replaceAll(/\([^)]*\)/g, ''));
+  return codes[name] ?? spell(name.replaceAll(/\([^()]*\)/g, ''));
 }
 
 function spell(name: string, ending = ''): string {
