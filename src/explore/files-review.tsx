@@ -11,7 +11,8 @@ export function Review({ checked, state }: { readonly checked: Checked; readonly
   const noted = plans.filter((plan) => plan.notes.length > 0);
   return (
     <>
-      <div class="two">
+      {/* Ids and file names can be wider than a phone. */}
+      <div class="two" style={{ overflowWrap: 'anywhere' }}>
         <section class="card part" aria-labelledby="what">
           <h2 id="what">{state.saved === undefined ? 'What would change' : 'What the file has changed'}</h2>
           {written.length === 0 && (
