@@ -3,7 +3,6 @@ import { matchPlaces } from '../../places/match-places.ts';
 import { loadZipCodes } from '../../places/zip-codes.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import type { components } from '../../routes/generated/types.ts';
-import { readDeclaration } from '../../store/markets.ts';
 import { type Context, toCaller } from '../context.ts';
 import { acquireSlot } from '../limits.ts';
 import { decodeChangeToken } from '../revision-names.ts';
@@ -36,13 +35,13 @@ export const findPlaces: Handlers<Context>['findPlaces'] = async (request, conte
 
 /** The counties of a ZIP code are declared by state and year, which only its main county tells. */
 async function readCensusCounties(
-  { store }: Context,
+  { markets }: Context,
   org: string | undefined,
   places: readonly components['schemas']['Place'][],
 ): Promise<readonly string[] | undefined> {
   const main = places.find(({ zipCode }) => zipCode !== undefined);
-  if (org === undefined || main === undefined) return undefined;
+  if (org === undefined || main?.zipCode === undefined) return undefined;
   const [planYear = new Date().getUTCFullYear()] = main.planYears;
-  const { zipCodes } = await readDeclaration(store, { org, state: main.state, planYear });
-  return zipCodes?.find(({ zipCode }) => zipCode === main.zipCode)?.counties;
+  const reader = await markets.openLatest(org);
+  return reader.countiesOf({ org, state: main.state, planYear }, main.zipCode);
 }
