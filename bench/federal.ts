@@ -122,7 +122,7 @@ function timeSearch({ apiUrl, elasticsearchUrl, token }: Place, body: object): P
   return time(urls, { method: 'POST', body: JSON.stringify(body) }, token);
 }
 
-/** Returns p50 and p99 of the list with which the README begins, for a county of the files. */
+/** Returns p50 and p99 of a list by premium, for a county of the files. */
 function timeList({ apiUrl, token }: Place): Promise<string[]> {
   const query = 'county=48001&age=40&metalLevel=Silver&sort=premium';
   return time([`${apiUrl}/v1/plans?${query}`], { method: 'GET' }, token);
