@@ -129,6 +129,8 @@ module.exports = {
     },
     never('cli-knows-no-workshop', '^cli/', '^workshop/'),
     never('local-knows-no-cli', '^local/', '^(cli|workshop)/'),
+    // A dry run must refuse exactly the lines that the API refuses, so one file borrows its reader.
+    never('cli-knows-no-handlers', '^cli/(?!import/read-plan-line\\.ts)', '^src/handlers/'),
     never('commands-are-on-top', '^src/(?!commands/|main\\.ts)', '^src/(commands/|main\\.ts)'),
     never('roles-are-below-commands', '^src/(?!commands/|roles/)', '^src/roles/'),
     never('markets-are-below-handlers', '^src/markets/', '^src/(handlers|relay|consumers)/'),
