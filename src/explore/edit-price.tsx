@@ -64,7 +64,7 @@ export function EditPrice(given: {
       </div>
       <label class="row">
         <input type="checkbox" name="first" defaultChecked={seen.deductibleApplies === 'first'} />
-        after the deductible
+        after deductible
       </label>
       <button type="submit" class="go" disabled={isSaving}>
         {others === undefined ? 'Save' : 'Save mine'}

@@ -23,8 +23,10 @@ export const readPrivate = (): URLSearchParams => new URLSearchParams(history.st
 
 /** Moves what the sender of a link has chosen to include out of the address. */
 export function adoptFragment(): void {
-  if (location.hash.includes('='))
-    history.replaceState(location.hash.slice(1), '', location.pathname + location.search);
+  const fragment = new URLSearchParams(location.hash.slice(1));
+  // An identity provider's answer has a `state` and a token, which must never get into a link.
+  if (!location.hash.includes('=') || fragment.has('state')) return;
+  history.replaceState(`${fragment}`, '', location.pathname + location.search);
 }
 
 /** Changes the state of the page. */

@@ -140,7 +140,7 @@ test('changes a price unless somebody else was faster, and undoes a change', asy
   await specialist.getByText('Specialist visit').first().click();
   await price.fill('75 or so');
   await specialist.getByRole('button', { name: 'Save' }).click();
-  await specialist.getByText('Write $25').waitFor();
+  await specialist.getByText('Enter $25').waitFor();
   const change = (copay: number) =>
     fetch(`${api}/v1/plans/${silver}`, {
       method: 'PATCH',
@@ -152,12 +152,12 @@ test('changes a price unless somebody else was faster, and undoes a change', asy
   await specialist.getByRole('button', { name: 'Save' }).click();
   await specialist.getByText('Somebody else has changed this price to $72.50').waitFor();
   const changes = page.getByRole('region', { name: 'Who changed what' });
-  await changes.getByText('$70 → $72.50').waitFor();
+  await changes.getByText('$70 copay → $72.50 copay').waitFor();
   await expectGoodView(page);
   await specialist.getByRole('button', { name: 'Save mine' }).click();
-  await changes.getByText('$72.50 → $75').waitFor();
+  await changes.getByText('$72.50 copay → $75 copay').waitFor();
   await changes.getByRole('button', { name: 'Undo Specialist visit' }).first().click();
-  await changes.getByText('$75 → $72.50').waitFor();
+  await changes.getByText('$75 copay → $72.50 copay').waitFor();
   await specialist.getByText('$72.50').waitFor();
   expect(await page.title()).toBe('Larkspur Silver 3500, 2026 – Planbase');
 });

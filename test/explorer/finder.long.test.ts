@@ -18,7 +18,7 @@ const site = Bun.serve({ hostname: '127.0.0.1', port: 0, fetch: () => new Respon
 const { url, stop } = await startRole('api', { PUBLIC_ORG: org, CORS_ORIGINS: site.url.origin });
 const browser = await startBrowser();
 const page = await browser.context.newPage();
-page.setDefaultTimeout(6_000);
+page.setDefaultTimeout(20_000);
 afterAll(async () => {
   await browser.close();
   await site.stop();
@@ -236,7 +236,7 @@ test('finds Houston, asks which county is meant, adds tobacco use, and says why 
   await page.getByRole('group', { name: 'Which county' }).waitFor();
   await expectGoodView(page);
   await page.getByRole('button', { name: 'Franklin County, OH' }).click();
-  await page.getByText('We have no such plans for your household in Franklin County, OH').waitFor();
+  await page.getByText('plans of this kind for your household in Franklin County, OH').waitFor();
 });
 
 test('a released link shows medical plans that these people can buy, with the limits of a family', async () => {

@@ -59,7 +59,7 @@ export function Offers(given: {
           <p class="card part">
             {filterCount > 0
               ? 'No plans match these filters.'
-              : `We have no such plans for your household in ${quote.countyName} for ${quote.planYear}. HealthCare.gov lists all Marketplace plans.`}
+              : `We have no priced plans of this kind for your household in ${quote.countyName} for ${quote.planYear}. HealthCare.gov lists all Marketplace plans.`}
           </p>
         )}
         <ol class="offers" aria-labelledby="count">
