@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import { commit } from '../../src/store/commit.ts';
-import { readPlan } from '../../src/store/reads.ts';
+import { readIndexing, readPlan } from '../../src/store/reads.ts';
 import { everyone, request } from '../store/own-store.ts';
 import { send } from '../support/indices.ts';
 import { scrape } from '../support/metrics.ts';
@@ -151,7 +151,11 @@ test('a first quote has a plan that the index has rejected', async () => {
     body: JSON.stringify(plan),
   } as const;
   await commit(planbase.redis.store, request(objectId, write), waitMs);
-  await planbase.untilState(plan, 'failed');
+  await until(
+    'the plan has failed',
+    waitMs,
+    async () => (await readIndexing(planbase.redis.store, everyone, objectId))?.state === 'failed',
+  );
   expect([await premiums(), await premiums({ county: dallas })]).toEqual([[], [500]]);
   await remove(objectId);
 });
