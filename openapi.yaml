@@ -1903,7 +1903,9 @@ components:
     HeadTooLarge:
       description: >-
         The URL and headers together exceed 16 KB, even if each parameter is valid. Send fewer or shorter values. The
-        HTTP server answers without a body and closes the connection.
+        connection is closed. Only the reverse proxy sends a problem; without one, the body is empty.
+      content: *problem
+      x-problems: [head-too-large]
     Unavailable:
       description: Temporarily unavailable. Retry after `Retry-After` seconds.
       headers:
@@ -4498,6 +4500,7 @@ components:
           'urn:planbase:problem:undo-conflict',
           'urn:planbase:problem:too-old', 'urn:planbase:problem:cursor-expired',
           'urn:planbase:problem:precondition-failed', 'urn:planbase:problem:body-too-large',
+          'urn:planbase:problem:head-too-large',
           'urn:planbase:problem:unsupported-media-type', 'urn:planbase:problem:invalid-body',
           'urn:planbase:problem:invalid-result', 'urn:planbase:problem:patch-not-applicable',
           'urn:planbase:problem:idempotency-key-reused', 'urn:planbase:problem:precondition-required',
@@ -4603,6 +4606,10 @@ x-problems:
     status: 412
     title: Precondition failed
     detail: Read the plan again, and repeat your change with its current ETag.
+  head-too-large:
+    status: 431
+    title: Request Header Fields Too Large
+    detail: Send a shorter URL, or fewer headers. Without the reverse proxy, this response has no body.
   body-too-large:
     status: 413
     title: Request body too large

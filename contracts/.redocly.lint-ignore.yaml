@@ -9,6 +9,3 @@
     # For boolean fields of the index. The generator refers to them as soon as there are any.
     - '#/components/schemas/MatchFlag'
     - '#/components/schemas/TermFlag'
-  operation-4xx-problem-details-rfc7807:
-    # Bun's HTTP server sends it before any code of the API runs, without a body.
-    - '#/components/responses/HeadTooLarge'

@@ -47,9 +47,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -155,9 +155,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -207,9 +207,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -286,9 +286,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -338,9 +338,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -420,9 +420,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -499,9 +499,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -626,9 +626,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -742,9 +742,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -816,9 +816,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -873,9 +873,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -932,9 +932,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -989,9 +989,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1085,9 +1085,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1142,9 +1142,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1218,9 +1218,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1275,9 +1275,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1354,9 +1354,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1415,9 +1415,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1467,9 +1467,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1521,9 +1521,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1578,9 +1578,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1635,9 +1635,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1692,9 +1692,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1744,9 +1744,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1805,9 +1805,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1862,9 +1862,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1926,9 +1926,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -1980,9 +1980,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -2009,9 +2009,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
   },
   getReadiness: {
@@ -2031,9 +2031,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
     503: {
       mediaType: 'application/problem+json',
@@ -2060,9 +2060,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     431: {
-      mediaType: undefined,
+      mediaType: 'application/problem+json',
       headers: [],
-      content: {},
+      content: { 'application/problem+json': checks.checkProblem },
     },
   },
 };

@@ -379,7 +379,7 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['listPlans']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['listPlans']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['listPlans']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['listPlans']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['listPlans']['responses'][503]['headers']['Retry-After'] }>>;
   createPlan: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['createPlan']['responses'][200]['content']['application/json']> }
@@ -395,7 +395,7 @@ export interface Answers {
     | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['createPlan']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['createPlan']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['createPlan']['responses'][415]['headers']['Accept-Post']>; readonly 'accept-patch'?: NonNullable<operations['createPlan']['responses'][415]['headers']['Accept-Patch']> }>>
     | ProblemAnswer<'invalid-body' | 'idempotency-key-reused', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['createPlan']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['createPlan']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['createPlan']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable' | 'outcome-unknown', Only<{ readonly 'retry-after': operations['createPlan']['responses'][503]['headers']['Retry-After'] }>>;
   suggest: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['suggest']['responses'][200]['content']['application/json']> }
@@ -404,7 +404,7 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['suggest']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['suggest']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['suggest']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['suggest']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['suggest']['responses'][503]['headers']['Retry-After'] }>>;
   createQuote: 
     | { readonly status: 200; readonly headers: Only<{ readonly 'cache-control': operations['createQuote']['responses'][200]['headers']['Cache-Control'] }>; readonly body: Body<operations['createQuote']['responses'][200]['content']['application/json']> }
@@ -417,7 +417,7 @@ export interface Answers {
     | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['createQuote']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['createQuote']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['createQuote']['responses'][415]['headers']['Accept-Post']>; readonly 'accept-patch'?: NonNullable<operations['createQuote']['responses'][415]['headers']['Accept-Patch']> }>>
     | ProblemAnswer<'invalid-body', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['createQuote']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['createQuote']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['createQuote']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['createQuote']['responses'][503]['headers']['Retry-After'] }>>;
   findPlaces: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['findPlaces']['responses'][200]['content']['application/json']> }
@@ -426,7 +426,7 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['findPlaces']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['findPlaces']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['findPlaces']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['findPlaces']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['findPlaces']['responses'][503]['headers']['Retry-After'] }>>;
   searchPlans: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['searchPlans']['responses'][200]['content']['application/json']> }
@@ -440,7 +440,7 @@ export interface Answers {
     | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['searchPlans']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['searchPlans']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['searchPlans']['responses'][415]['headers']['Accept-Post']>; readonly 'accept-patch'?: NonNullable<operations['searchPlans']['responses'][415]['headers']['Accept-Patch']> }>>
     | ProblemAnswer<'invalid-body', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['searchPlans']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['searchPlans']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['searchPlans']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['searchPlans']['responses'][503]['headers']['Retry-After'] }>>;
   getPlan: 
     | { readonly status: 200; readonly headers: Only<{ readonly etag: operations['getPlan']['responses'][200]['headers']['ETag']; readonly 'cache-control': operations['getPlan']['responses'][200]['headers']['Cache-Control']; readonly 'cache-status': operations['getPlan']['responses'][200]['headers']['Cache-Status']; readonly age?: NonNullable<operations['getPlan']['responses'][200]['headers']['Age']> }>; readonly body: Body<operations['getPlan']['responses'][200]['content']['application/json']> }
@@ -452,7 +452,7 @@ export interface Answers {
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'precondition-failed', Only<{ readonly etag?: NonNullable<operations['getPlan']['responses'][412]['headers']['ETag']> }>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getPlan']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getPlan']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getPlan']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getPlan']['responses'][503]['headers']['Retry-After'] }>>;
   replacePlan: 
     | { readonly status: 200; readonly headers: Only<{ readonly etag: operations['replacePlan']['responses'][200]['headers']['ETag']; readonly 'change-token': operations['replacePlan']['responses'][200]['headers']['Change-Token']; readonly 'idempotency-replayed'?: NonNullable<operations['replacePlan']['responses'][200]['headers']['Idempotency-Replayed']>; readonly 'indexing-state'?: NonNullable<operations['replacePlan']['responses'][200]['headers']['Indexing-State']>; readonly 'preference-applied'?: NonNullable<operations['replacePlan']['responses'][200]['headers']['Preference-Applied']> }>; readonly body: Body<operations['replacePlan']['responses'][200]['content']['application/json']> }
@@ -471,7 +471,7 @@ export interface Answers {
     | ProblemAnswer<'invalid-body', Only<NoHeaders>>
     | ProblemAnswer<'precondition-required', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['replacePlan']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['replacePlan']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['replacePlan']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable' | 'outcome-unknown', Only<{ readonly 'retry-after': operations['replacePlan']['responses'][503]['headers']['Retry-After'] }>>;
   patchPlan: 
     | { readonly status: 200; readonly headers: Only<{ readonly etag: operations['patchPlan']['responses'][200]['headers']['ETag']; readonly 'change-token': operations['patchPlan']['responses'][200]['headers']['Change-Token']; readonly 'idempotency-replayed'?: NonNullable<operations['patchPlan']['responses'][200]['headers']['Idempotency-Replayed']>; readonly 'indexing-state'?: NonNullable<operations['patchPlan']['responses'][200]['headers']['Indexing-State']>; readonly 'preference-applied'?: NonNullable<operations['patchPlan']['responses'][200]['headers']['Preference-Applied']> }>; readonly body: Body<operations['patchPlan']['responses'][200]['content']['application/json']> }
@@ -489,7 +489,7 @@ export interface Answers {
     | ProblemAnswer<'invalid-body' | 'patch-not-applicable' | 'invalid-result', Only<NoHeaders>>
     | ProblemAnswer<'precondition-required', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['patchPlan']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['patchPlan']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['patchPlan']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable' | 'outcome-unknown', Only<{ readonly 'retry-after': operations['patchPlan']['responses'][503]['headers']['Retry-After'] }>>;
   deletePlan: 
     | { readonly status: 204; readonly headers: Only<{ readonly 'change-token': operations['deletePlan']['responses'][204]['headers']['Change-Token']; readonly 'idempotency-replayed'?: NonNullable<operations['deletePlan']['responses'][204]['headers']['Idempotency-Replayed']>; readonly 'indexing-state'?: NonNullable<operations['deletePlan']['responses'][204]['headers']['Indexing-State']>; readonly 'preference-applied'?: NonNullable<operations['deletePlan']['responses'][204]['headers']['Preference-Applied']> }>; readonly body?: undefined }
@@ -501,7 +501,7 @@ export interface Answers {
     | ProblemAnswer<'precondition-failed', Only<{ readonly etag?: NonNullable<operations['deletePlan']['responses'][412]['headers']['ETag']> }>>
     | ProblemAnswer<'precondition-required', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['deletePlan']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['deletePlan']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['deletePlan']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable' | 'outcome-unknown', Only<{ readonly 'retry-after': operations['deletePlan']['responses'][503]['headers']['Retry-After'] }>>;
   getIndexing: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['getIndexing']['responses'][200]['content']['application/json']> }
@@ -511,7 +511,7 @@ export interface Answers {
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getIndexing']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getIndexing']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getIndexing']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getIndexing']['responses'][503]['headers']['Retry-After'] }>>;
   listRevisions: 
     | { readonly status: 200; readonly headers?: Only<{ readonly link?: NonNullable<operations['listRevisions']['responses'][200]['headers']['Link']> }>; readonly body: Body<operations['listRevisions']['responses'][200]['content']['application/json']> }
@@ -521,7 +521,7 @@ export interface Answers {
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['listRevisions']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['listRevisions']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['listRevisions']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['listRevisions']['responses'][503]['headers']['Retry-After'] }>>;
   getRevision: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['getRevision']['responses'][200]['content']['application/json']> }
@@ -531,7 +531,7 @@ export interface Answers {
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getRevision']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getRevision']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getRevision']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getRevision']['responses'][503]['headers']['Retry-After'] }>>;
   undoRevision: 
     | { readonly status: 200; readonly headers: Only<{ readonly etag: operations['undoRevision']['responses'][200]['headers']['ETag']; readonly 'change-token': operations['undoRevision']['responses'][200]['headers']['Change-Token']; readonly 'idempotency-replayed'?: NonNullable<operations['undoRevision']['responses'][200]['headers']['Idempotency-Replayed']>; readonly 'indexing-state'?: NonNullable<operations['undoRevision']['responses'][200]['headers']['Indexing-State']>; readonly 'preference-applied'?: NonNullable<operations['undoRevision']['responses'][200]['headers']['Preference-Applied']> }>; readonly body: Body<operations['undoRevision']['responses'][200]['content']['application/json']> }
@@ -546,7 +546,7 @@ export interface Answers {
     | ProblemAnswer<'invalid-result', Only<NoHeaders>>
     | ProblemAnswer<'precondition-required', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['undoRevision']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['undoRevision']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['undoRevision']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable' | 'outcome-unknown', Only<{ readonly 'retry-after': operations['undoRevision']['responses'][503]['headers']['Retry-After'] }>>;
   getDifference: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['getDifference']['responses'][200]['content']['application/json']> }
@@ -556,7 +556,7 @@ export interface Answers {
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getDifference']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getDifference']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getDifference']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getDifference']['responses'][503]['headers']['Retry-After'] }>>;
   getObject: 
     | { readonly status: 200; readonly headers: Only<{ readonly etag: operations['getObject']['responses'][200]['headers']['ETag']; readonly 'cache-control': operations['getObject']['responses'][200]['headers']['Cache-Control']; readonly link: operations['getObject']['responses'][200]['headers']['Link'] }>; readonly body: Body<operations['getObject']['responses'][200]['content']['application/json']> }
@@ -568,7 +568,7 @@ export interface Answers {
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'precondition-failed', Only<{ readonly etag?: NonNullable<operations['getObject']['responses'][412]['headers']['ETag']> }>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getObject']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getObject']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getObject']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getObject']['responses'][503]['headers']['Retry-After'] }>>;
   getMarket: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['getMarket']['responses'][200]['content']['application/json']> }
@@ -578,7 +578,7 @@ export interface Answers {
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getMarket']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getMarket']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getMarket']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getMarket']['responses'][503]['headers']['Retry-After'] }>>;
   declareMarket: 
     | { readonly status: 204; readonly headers: Only<{ readonly 'change-token': operations['declareMarket']['responses'][204]['headers']['Change-Token'] }>; readonly body?: undefined }
@@ -591,7 +591,7 @@ export interface Answers {
     | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['declareMarket']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['declareMarket']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['declareMarket']['responses'][415]['headers']['Accept-Post']>; readonly 'accept-patch'?: NonNullable<operations['declareMarket']['responses'][415]['headers']['Accept-Patch']> }>>
     | ProblemAnswer<'invalid-body', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['declareMarket']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['declareMarket']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['declareMarket']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable' | 'outcome-unknown', Only<{ readonly 'retry-after': operations['declareMarket']['responses'][503]['headers']['Retry-After'] }>>;
   changes: 
     | { readonly status: 200; readonly headers: Only<{ readonly 'cache-control': operations['changes']['responses'][200]['headers']['Cache-Control']; readonly link?: NonNullable<operations['changes']['responses'][200]['headers']['Link']>; readonly 'change-token'?: NonNullable<operations['changes']['responses'][200]['headers']['Change-Token']> }>; readonly type: 'application/json'; readonly body: Body<operations['changes']['responses'][200]['content']['application/json']> }
@@ -602,7 +602,7 @@ export interface Answers {
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-old', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['changes']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['changes']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['changes']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['changes']['responses'][503]['headers']['Retry-After'] }>>;
   getPipeline: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['getPipeline']['responses'][200]['content']['application/json']> }
@@ -611,7 +611,7 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['getPipeline']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getPipeline']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getPipeline']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getPipeline']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getPipeline']['responses'][503]['headers']['Retry-After'] }>>;
   listDeadLetters: 
     | { readonly status: 200; readonly headers?: Only<{ readonly link?: NonNullable<operations['listDeadLetters']['responses'][200]['headers']['Link']> }>; readonly body: Body<operations['listDeadLetters']['responses'][200]['content']['application/json']> }
@@ -620,7 +620,7 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['listDeadLetters']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['listDeadLetters']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['listDeadLetters']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['listDeadLetters']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['listDeadLetters']['responses'][503]['headers']['Retry-After'] }>>;
   getDeadLetter: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['getDeadLetter']['responses'][200]['content']['application/json']> }
@@ -630,7 +630,7 @@ export interface Answers {
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getDeadLetter']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getDeadLetter']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getDeadLetter']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getDeadLetter']['responses'][503]['headers']['Retry-After'] }>>;
   dropDeadLetter: 
     | { readonly status: 204; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
@@ -640,7 +640,7 @@ export interface Answers {
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['dropDeadLetter']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['dropDeadLetter']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['dropDeadLetter']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['dropDeadLetter']['responses'][503]['headers']['Retry-After'] }>>;
   redriveDeadLetter: 
     | { readonly status: 202; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['redriveDeadLetter']['responses'][202]['content']['application/json']> }
@@ -650,7 +650,7 @@ export interface Answers {
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['redriveDeadLetter']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['redriveDeadLetter']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['redriveDeadLetter']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['redriveDeadLetter']['responses'][503]['headers']['Retry-After'] }>>;
   redriveDeadLetters: 
     | { readonly status: 202; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['redriveDeadLetters']['responses'][202]['content']['application/json']> }
@@ -659,7 +659,7 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['redriveDeadLetters']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['redriveDeadLetters']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['redriveDeadLetters']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['redriveDeadLetters']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['redriveDeadLetters']['responses'][503]['headers']['Retry-After'] }>>;
   startRebuild: 
     | { readonly status: 202; readonly headers: Only<{ readonly location: operations['startRebuild']['responses'][202]['headers']['Location'] }>; readonly body: Body<operations['startRebuild']['responses'][202]['content']['application/json']> }
@@ -669,7 +669,7 @@ export interface Answers {
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'rebuild-running', Only<{ readonly location: operations['startRebuild']['responses'][409]['headers']['Location'] }>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['startRebuild']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['startRebuild']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['startRebuild']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['startRebuild']['responses'][503]['headers']['Retry-After'] }>>;
   getRebuild: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['getRebuild']['responses'][200]['content']['application/json']> }
@@ -679,7 +679,7 @@ export interface Answers {
     | ProblemAnswer<'not-found', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getRebuild']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getRebuild']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getRebuild']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getRebuild']['responses'][503]['headers']['Retry-After'] }>>;
   importPlans: 
     | { readonly status: 200; readonly headers?: Only<{ readonly 'preference-applied'?: NonNullable<operations['importPlans']['responses'][200]['headers']['Preference-Applied']> }>; readonly body: Stream }
@@ -689,7 +689,7 @@ export interface Answers {
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['importPlans']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['importPlans']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['importPlans']['responses'][415]['headers']['Accept-Post']>; readonly 'accept-patch'?: NonNullable<operations['importPlans']['responses'][415]['headers']['Accept-Patch']> }>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['importPlans']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['importPlans']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['importPlans']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['importPlans']['responses'][503]['headers']['Retry-After'] }>>;
   exportPlans: 
     | { readonly status: 200; readonly headers: Only<{ readonly 'change-token': operations['exportPlans']['responses'][200]['headers']['Change-Token'] }>; readonly body: Stream }
@@ -698,24 +698,24 @@ export interface Answers {
     | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['exportPlans']['responses'][403]['headers']['WWW-Authenticate']> }>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['exportPlans']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['exportPlans']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['exportPlans']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['exportPlans']['responses'][503]['headers']['Retry-After'] }>>;
   getLiveness: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['getLiveness']['responses'][200]['content']['application/json']> }
     | ProblemAnswer<'malformed-parameter', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined };
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>;
   getReadiness: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['getReadiness']['responses'][200]['content']['application/json']> }
     | ProblemAnswer<'malformed-parameter', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined }
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable' | 'stopping', Only<{ readonly 'retry-after': operations['getReadiness']['responses'][503]['headers']['Retry-After'] }>>;
   getMetrics: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: operations['getMetrics']['responses'][200]['content']['text/plain; version=0.0.4'] }
     | ProblemAnswer<'malformed-parameter', Only<NoHeaders>>
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
-    | { readonly status: 431; readonly headers?: Only<NoHeaders>; readonly body?: undefined };
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>;
 }
 
 export type OperationId = keyof Requests;

@@ -123,6 +123,12 @@ export const problems = {
     title: 'Precondition failed',
     detail: 'Read the plan again, and repeat your change with its current ETag.',
   },
+  'head-too-large': {
+    type: 'urn:planbase:problem:head-too-large',
+    status: 431,
+    title: 'Request Header Fields Too Large',
+    detail: 'Send a shorter URL, or fewer headers. Without the reverse proxy, this response has no body.',
+  },
   'body-too-large': {
     type: 'urn:planbase:problem:body-too-large',
     status: 413,

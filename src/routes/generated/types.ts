@@ -3020,7 +3020,7 @@ export interface components {
          * @description The kinds of errors of this version.
          * @enum {string}
          */
-        ProblemType: "urn:planbase:problem:malformed-body" | "urn:planbase:problem:malformed-parameter" | "urn:planbase:problem:foreign-cursor" | "urn:planbase:problem:unauthenticated" | "urn:planbase:problem:invalid-token" | "urn:planbase:problem:insufficient-scope" | "urn:planbase:problem:foreign-org" | "urn:planbase:problem:not-found" | "urn:planbase:problem:method-not-allowed" | "urn:planbase:problem:not-acceptable" | "urn:planbase:problem:body-timeout" | "urn:planbase:problem:stalled" | "urn:planbase:problem:already-exists" | "urn:planbase:problem:object-owned" | "urn:planbase:problem:rebuild-running" | "urn:planbase:problem:patch-test-failed" | "urn:planbase:problem:undo-conflict" | "urn:planbase:problem:too-old" | "urn:planbase:problem:cursor-expired" | "urn:planbase:problem:precondition-failed" | "urn:planbase:problem:body-too-large" | "urn:planbase:problem:unsupported-media-type" | "urn:planbase:problem:invalid-body" | "urn:planbase:problem:invalid-result" | "urn:planbase:problem:patch-not-applicable" | "urn:planbase:problem:idempotency-key-reused" | "urn:planbase:problem:precondition-required" | "urn:planbase:problem:too-many-requests" | "urn:planbase:problem:internal" | "urn:planbase:problem:unavailable" | "urn:planbase:problem:outcome-unknown" | "urn:planbase:problem:stopping";
+        ProblemType: "urn:planbase:problem:malformed-body" | "urn:planbase:problem:malformed-parameter" | "urn:planbase:problem:foreign-cursor" | "urn:planbase:problem:unauthenticated" | "urn:planbase:problem:invalid-token" | "urn:planbase:problem:insufficient-scope" | "urn:planbase:problem:foreign-org" | "urn:planbase:problem:not-found" | "urn:planbase:problem:method-not-allowed" | "urn:planbase:problem:not-acceptable" | "urn:planbase:problem:body-timeout" | "urn:planbase:problem:stalled" | "urn:planbase:problem:already-exists" | "urn:planbase:problem:object-owned" | "urn:planbase:problem:rebuild-running" | "urn:planbase:problem:patch-test-failed" | "urn:planbase:problem:undo-conflict" | "urn:planbase:problem:too-old" | "urn:planbase:problem:cursor-expired" | "urn:planbase:problem:precondition-failed" | "urn:planbase:problem:body-too-large" | "urn:planbase:problem:head-too-large" | "urn:planbase:problem:unsupported-media-type" | "urn:planbase:problem:invalid-body" | "urn:planbase:problem:invalid-result" | "urn:planbase:problem:patch-not-applicable" | "urn:planbase:problem:idempotency-key-reused" | "urn:planbase:problem:precondition-required" | "urn:planbase:problem:too-many-requests" | "urn:planbase:problem:internal" | "urn:planbase:problem:unavailable" | "urn:planbase:problem:outcome-unknown" | "urn:planbase:problem:stopping";
         Fault: {
             /** @description Where the error is: a JSON Pointer (RFC 6901) into the body, the name of a parameter, or for `undo-conflict` a place as in a `ValueChange`. */
             pointer: string;
@@ -3266,12 +3266,14 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The URL and headers together exceed 16 KB, even if each parameter is valid. Send fewer or shorter values. The HTTP server answers without a body and closes the connection. */
+        /** @description The URL and headers together exceed 16 KB, even if each parameter is valid. Send fewer or shorter values. The connection is closed. Only the reverse proxy sends a problem; without one, the body is empty. */
         HeadTooLarge: {
             headers: {
                 [name: string]: unknown;
             };
-            content?: never;
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
         };
         /** @description Temporarily unavailable. Retry after `Retry-After` seconds. */
         Unavailable: {
