@@ -125,7 +125,7 @@ export const feedSettings = {
   marketBytes: setting(
     'MARKET_BYTES',
     integer(0, 16 * gib),
-    67_108_864,
+    134_217_728,
     'memory of an API process for the rates of counties, which quotes and lists with `county` use',
   ),
   feedBytes: setting(
