@@ -5,7 +5,7 @@
 import { isOfferedTo, priceCard } from './eligibility.ts';
 import { type Household, type Person, toTobaccoFreeHousehold } from './household.ts';
 import { countsTowardBenchmark } from './kind.ts';
-import type { Market } from './market.ts';
+import { type Market, oncePerMarket } from './market.ts';
 import { takeShare } from './money.ts';
 import { coversPartOf, type Place, priceHousehold } from './premium.ts';
 import { pediatricAgeLimit } from './programs.ts';
@@ -34,6 +34,10 @@ export interface NoBenchmark {
   readonly objectId?: string;
 }
 
+const listDeclaredCards = oncePerMarket(({ cards, declared }) =>
+  cards.filter(({ plan }) => countsTowardBenchmark(plan.kind) && declared?.objectIds.has(plan.objectId)),
+);
+
 export function findBenchmark(
   market: Market,
   place: Place,
@@ -41,9 +45,7 @@ export function findBenchmark(
 ): Benchmark | NoBenchmark {
   const { declared } = market;
   if (declared === undefined) return { reason: 'undeclared-market' };
-  const cards = market.cards.filter(
-    ({ plan }) => countsTowardBenchmark(plan.kind) && declared.objectIds.has(plan.objectId),
-  );
+  const cards = listDeclaredCards(market);
   const silverCards = cards.filter(({ plan }) => !plan.kind.isDental);
   const silver = priceAll(silverCards, declared.missing.silver, place, people);
   if ('reason' in silver) return silver;

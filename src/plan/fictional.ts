@@ -1,19 +1,19 @@
 /** Made-up example plans have the attribute `fictional`. They are never quoted together with real ones. */
-import type { Market } from './market.ts';
+import { type Market, oncePerMarket } from './market.ts';
 import type { Note } from './types.ts';
 
 /** Leaves out the fictional plans if the market has a real one. A declaration that names one of them is void. */
-export function withoutMixing(market: Market): Market {
+export const withoutMixing = oncePerMarket((market): Market => {
   const fictional = market.cards.filter(({ plan }) => plan.isFictional);
   if (fictional.length === 0 || fictional.length === market.cards.length) return market;
   const isVoid = fictional.some(({ plan }) => market.declared?.objectIds.has(plan.objectId));
   const cards = market.cards.filter(({ plan }) => !plan.isFictional);
   return { ...market, cards, declared: isVoid ? undefined : market.declared };
-}
+});
 
-export function noteFictional({ cards }: Market): Note[] {
+export const noteFictional = oncePerMarket(({ cards }): readonly Note[] => {
   if (!cards.some(({ plan }) => plan.isFictional)) return [];
   return [
     { code: 'fictional', text: 'These plans and their prices are fictional examples. Nobody can buy them.' },
   ];
-}
+});

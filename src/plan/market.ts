@@ -16,3 +16,16 @@ export interface Declaration {
   /** Declared plans that may be sold in this county, but are not stored or have no rates at all. */
   readonly missing: { readonly silver: readonly string[]; readonly dental: readonly string[] };
 }
+
+/**
+ * Remembers what depends only on a market, because scanning its 700 or so variants for each household would take half of
+ * a quote's time. A market never changes: a changed plan makes a new one.
+ */
+export function oncePerMarket<Result>(derive: (market: Market) => Result): (market: Market) => Result {
+  const known = new WeakMap<Market, Result>();
+  return (market) => {
+    const result = known.get(market) ?? derive(market);
+    known.set(market, result);
+    return result;
+  };
+}

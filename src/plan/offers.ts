@@ -3,7 +3,7 @@ import type { Assistance } from './assistance.ts';
 import { isOfferedTo, priceCard } from './eligibility.ts';
 import { type Household, toHousehold, toTobaccoFreeHousehold } from './household.ts';
 import type { Variant } from './id.ts';
-import type { Market } from './market.ts';
+import { type Market, oncePerMarket } from './market.ts';
 import { takeShare } from './money.ts';
 import type { Place } from './premium.ts';
 import type { PlanCard, RateCard } from './rate-card.ts';
@@ -41,7 +41,7 @@ export function findOffers(
   const amount = credit?.amount ?? 0;
   const offers: Offer[] = [];
   const leftOut: LeftOut[] = [];
-  for (const card of chooseCards(request, market, silverVariant)) {
+  for (const card of listCards(request, market, silverVariant)) {
     const { plan } = card;
     const { variant, metal } = plan.kind;
     if (!isOfferedTo(plan, household, place, hasCatastrophicExemption)) continue;
@@ -69,12 +69,25 @@ export function findOffers(
   return { offers, leftOut, household };
 }
 
+type Choice = Required<Pick<QuoteRequest, 'market' | 'coverage' | 'exchange'>>;
+
+const cardsByChoice = oncePerMarket(() => new Map<string, readonly RateCard[]>());
+
+function listCards(request: QuoteRequest, plans: Market, silverVariant: Variant): readonly RateCard[] {
+  const { market = 'individual', coverage = 'medical', exchange = 'on' } = request;
+  const known = cardsByChoice(plans);
+  const key = `${market} ${coverage} ${exchange} ${silverVariant}`;
+  const cards = known.get(key) ?? chooseCards({ market, coverage, exchange }, plans, silverVariant);
+  known.set(key, cards);
+  return cards;
+}
+
 /** Returns one card for each plan: the household's variant, or else the standard one, or else any other. */
 function chooseCards(
-  { market = 'individual', coverage = 'medical', exchange = 'on' }: QuoteRequest,
+  { market, coverage, exchange }: Choice,
   { cards }: Market,
   silverVariant: Variant,
-): Iterable<RateCard> {
+): RateCard[] {
   const rank = ({ plan: { kind } }: RateCard): number => {
     const { variant = '01' } = kind;
     if (variant === chooseVariant(kind, silverVariant)) return 0;
@@ -91,5 +104,5 @@ function chooseCards(
       other === undefined ? -1 : rank(card) - rank(other) || (objectId < other.plan.objectId ? -1 : 1);
     if (order < 0) chosen.set(kind.standardId, card);
   }
-  return chosen.values();
+  return [...chosen.values()];
 }

@@ -3,7 +3,7 @@ import { type Assistance, findAssistance } from './assistance.ts';
 import { careYears, defaultPrices, findDefaultPrice, listUses } from './care-years.ts';
 import { noteFictional, withoutMixing } from './fictional.ts';
 import { law as currentLaw, type Law, statesWithOwnSubsidies } from './law.ts';
-import type { Market } from './market.ts';
+import { type Market, oncePerMarket } from './market.ts';
 import { findOffers } from './offers.ts';
 import { coversPartOf } from './premium.ts';
 import { toItem } from './quote-item.ts';
@@ -43,21 +43,18 @@ export function quote(
   const care = enrollees.map(listUses);
   const conditions = toConditions(filter, household.size);
   const matching = sortOffers(filterOffers(offers, conditions), request.sort, care);
-  const hasTiers = market.cards.some(({ rates }) => rates.some(({ byTier }) => byTier !== undefined));
-  const isDivided = () =>
-    market.cards.some(({ rates }) => rates.some((each) => coversPartOf(each, market.county)));
   return {
     planYear: market.planYear,
     county: market.county,
     countyName: county.name,
     state: county.state,
-    needsZipCode: zipCode === undefined && isDivided(),
+    needsZipCode: zipCode === undefined && isDivided(market),
     subsidy: credit && toSubsidy(credit, silverVariant, request.benchmark),
     people: people.map((person, index) => ({
       program: programs[index] ?? 'none',
       isQuoted: enrollees.includes(person),
     })),
-    familyTier: hasTiers ? household.tier : undefined,
+    familyTier: hasTiers(market) ? household.tier : undefined,
     items: matching.slice(offset, offset + limit).map((offer) => toItem(offer, care, request.services)),
     total: matching.length,
     leftOut: leftOut
@@ -80,6 +77,14 @@ export function quote(
     disclaimer,
   };
 }
+
+const hasTiers = oncePerMarket(({ cards }) =>
+  cards.some(({ rates }) => rates.some(({ byTier }) => byTier !== undefined)),
+);
+
+const isDivided = oncePerMarket(({ cards, county }) =>
+  cards.some(({ rates }) => rates.some((each) => coversPartOf(each, county))),
+);
 
 const isSubsidized = ({ market = 'individual', coverage = 'medical' }: QuoteRequest): boolean =>
   market === 'individual' && coverage === 'medical';
