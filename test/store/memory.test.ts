@@ -66,6 +66,8 @@ test('a process detects a new memory limit', async () => {
   await create('p');
   const { usedBytes } = await readMemory(store);
   await store.redis.config('SET', 'maxmemory', `${Math.floor(usedBytes / 0.95)}`);
+  // Creates would use up the remaining room before the next measurement is due.
+  await Bun.sleep(600);
   await until('a create is rejected', 20_000, () =>
     create(crypto.randomUUID()).then(
       () => false,
