@@ -48,11 +48,14 @@ atEnd(() => {
 const create = (plan: string) =>
   request(plan, { operation: 'create', idempotency: { key: plan, fingerprint: '', owner: 'o' } });
 
+/** Returns the result or the error. A call may fail before the test awaits it, which would be an unhandled rejection. */
+const outcomeOf = (call: Promise<unknown>) => call.catch((error) => error);
+
 /** Makes the primary a replica until this call is rejected. */
 async function expectDemoted(call: () => Promise<unknown>, code: string): Promise<void> {
   await primary.store.redis.replicaof('127.0.0.1', silentPorts[0] ?? 0);
   try {
-    await expect(call()).rejects.toMatchObject({ code });
+    expect(await outcomeOf(call())).toMatchObject({ code });
   } finally {
     await primary.store.redis.replicaof('NO', 'ONE');
   }
@@ -93,10 +96,10 @@ test('nobody reads a write that the replica lacks', async () => {
 
 test('an answer is not passed on if the connection was lost before the replica had it', async () => {
   freeze();
-  const read = readPlan(store, everyone, 'p');
+  const read = outcomeOf(readPlan(store, everyone, 'p'));
   await untilHeld();
   await primary.store.redis.client('KILL', 'TYPE', 'normal', 'SKIPME', 'yes');
-  await expect(read).rejects.toMatchObject({ code: 'unavailable' });
+  expect(await read).toMatchObject({ code: 'unavailable' });
   thaw();
 });
 
@@ -105,7 +108,7 @@ test('a primary that has become a replica is unavailable', () =>
 
 test('a primary that becomes a replica confirms no write that it holds', async () => {
   freeze();
-  const write = commit(store, create('held'), 2_000);
+  const write = outcomeOf(commit(store, create('held'), 2_000));
   await untilHeld();
   await expectDemoted(() => write, 'outcome-unknown');
   thaw();
