@@ -111,6 +111,7 @@ export class TokenCache {
   constructor({ bytes, lifetimeMs }: TokenCacheLimits) {
     this.#lifetimeMs = lifetimeMs;
     this.#principals = new LRUCache({
+      // `max` stays unset, because it would allocate memory for all entries up front.
       maxSize: bytes,
       sizeCalculation: (principal, header) => countBytes(header, principal),
       // Tokens expire by the time of day, to the millisecond.
