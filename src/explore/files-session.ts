@@ -51,6 +51,12 @@ addEventListener('beforeunload', (event) => {
   if (isSaving()) event.preventDefault();
 });
 
+const startWorker = () => new Worker(`${baseUrl}/explore/files.js`, { type: 'module' });
+const notLoaded = 'The code that reads and writes files could not be loaded. Reload the page.';
+
+const toRequest = <Name extends keyof Tasks>(name: Name, given: Parameters<Tasks[Name]>[0]) =>
+  ({ name, given, connection: { url: baseUrl, token: readToken() ?? '' } }) as Request;
+
 /** Runs a task in the worker, and shows its progress. A second press does nothing while it runs. */
 function run<Name extends keyof Tasks>(
   name: Name,
@@ -60,12 +66,12 @@ function run<Name extends keyof Tasks>(
   if (isSaving()) return;
   // What was being read is no longer wanted.
   if (state.doing !== undefined) end();
-  worker ??= new Worker(`${baseUrl}/explore/files.js`, { type: 'module' });
+  worker ??= startWorker();
   update({ ...state, doing: name, progress: 0, error: undefined, isSignedOut: false });
   const finish = (found: Partial<FilesState>) => update({ ...state, doing: undefined, ...found });
   worker.onerror = () => {
     end();
-    finish({ error: 'This browser could not load what reads files. Load the page again.' });
+    finish({ error: notLoaded });
   };
   worker.onmessage = ({ data }: MessageEvent<Response>) => {
     if ('progress' in data) update({ ...state, progress: data.progress });
@@ -75,8 +81,25 @@ function run<Name extends keyof Tasks>(
       finish({ ...failure, ...(result !== undefined && toState(result as ReturnType<Tasks[Name]>)) });
     }
   };
-  const request = { name, given, connection: { url: baseUrl, token: readToken() ?? '' } } as Request;
-  worker.postMessage(request);
+  worker.postMessage(toRequest(name, given));
+}
+
+/** Runs a task that leaves nothing behind in a worker of its own, so that an import can go on meanwhile. */
+export function askWorker<Name extends keyof Tasks>(
+  name: Name,
+  given: Parameters<Tasks[Name]>[0],
+): Promise<ReturnType<Tasks[Name]>> {
+  const { promise, resolve, reject } = Promise.withResolvers<ReturnType<Tasks[Name]>>();
+  const own = startWorker();
+  own.onerror = () => reject(new Error(notLoaded));
+  own.onmessage = ({ data }: MessageEvent<Response>) => {
+    if ('progress' in data) return;
+    if (data.error !== undefined) reject(new Error(data.error));
+    // The worker answers with the result of the task.
+    else resolve(data.result as ReturnType<Tasks[Name]>);
+  };
+  own.postMessage(toRequest(name, given));
+  return promise.finally(() => own.terminate());
 }
 
 function end(): void {
@@ -99,10 +122,14 @@ export const stop = (): void => worker?.postMessage('stop');
 /** Puts the plans of a list into a workbook. */
 export const download = (query: string): void =>
   run('download', { query }, (downloaded) => {
-    const link = document.createElement('a');
-    link.href = URL.createObjectURL(downloaded.file);
-    link.download = 'plans.xlsx';
-    link.click();
-    setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+    saveFile(downloaded.file, 'plans.xlsx');
     return { downloaded };
   });
+
+export function saveFile(file: Blob, name: string): void {
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(file);
+  link.download = name;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+}

@@ -9,7 +9,9 @@ import { type Decision, isWritten, type Note } from '../plan-files/decide.ts';
 import { type Declaration, describeDeclaration } from '../plan-files/declarations.ts';
 import { openFiles } from '../plan-files/layouts.ts';
 import type { UnreadableCell } from '../plan-files/sheets/row.ts';
+import type { Sheet } from '../plan-files/sheets/sheet.ts';
 import { describe } from '../plan-files/sheets/unreadable.ts';
+import { writeWorkbook } from '../plan-files/sheets/write-workbook.ts';
 import { readSteps } from '../plan-files/steps.ts';
 import { type PlanAtRevision, PlanTable } from '../plan-files/table/plan-table.ts';
 import type { components } from '../routes/generated/types.ts';
@@ -37,6 +39,8 @@ export interface Tasks {
   undo(given: object): Saved;
   /** Writes the plans of a list to a workbook. */
   download(given: { readonly query: string }): Downloaded;
+  /** Writes any sheets to a workbook. */
+  write(given: { readonly sheets: readonly Sheet[] }): Blob;
 }
 
 /** A plan that would change, or whose file says something that is not done. */
@@ -175,6 +179,7 @@ async function download(api: FilesApi, { query }: Parameters<Tasks['download']>[
 const isSaving = (name: keyof Tasks): boolean => name === 'save' || name === 'undo';
 
 async function run({ name, given, connection }: Request): Promise<unknown> {
+  if (name === 'write') return await writeWorkbook(given.sheets);
   const api = new FilesApi(connection);
   if (name === 'check') return await check(api, given);
   if (name === 'download') return await download(api, given);

@@ -1,8 +1,9 @@
-import writeExcelFile from 'write-excel-file/universal';
 import { ExplainedError } from '../../lib/explained-error.ts';
 import { nameRates } from '../../plan/merge-rates.ts';
 import type { Plan } from '../../plan/types.ts';
 import { toCsv } from '../sheets/csv.ts';
+import type { SheetCell } from '../sheets/sheet.ts';
+import { writeWorkbook } from '../sheets/write-workbook.ts';
 import { knownColumns, requiredColumns, sortLike } from './columns.ts';
 import { type Cells, toFormerRows, toRows, toText } from './plan-rows.ts';
 import { premiumColumns, rateColumns, rateWords, toPremiumRows } from './premium-rows.ts';
@@ -83,14 +84,14 @@ export class PlanTable {
       );
     const written = sheets.map(async ({ name, columns, order, defaults, toRows }) => {
       const header = sortLike(order, columns);
-      const data = [header.map((column) => toXlsxCell(column))];
+      const rows: SheetCell[][] = [];
       for await (const { plan, revision } of readPlans()) {
         for (const row of toRows(plan, revision))
-          data.push(header.map((column) => toXlsxCell(row[column] ?? defaults[column])));
+          rows.push(header.map((column) => row[column] ?? defaults[column]));
       }
-      return { data, sheet: name, stickyRowsCount: 1 };
+      return { name, columns: header.map((title) => ({ title })), rows };
     });
-    return await writeExcelFile(await Promise.all(written)).toBlob();
+    return await writeWorkbook(await Promise.all(written));
   }
 
   /** Yields one of the tables as CSV. */
@@ -106,22 +107,6 @@ export class PlanTable {
       yield rows.join('');
     }
   }
-}
-
-/**
- * Returns a cell that is text, never a formula. XML lacks some characters: xlsx writes them as `_x000D_`. So is a text
- * that is the name of a member of every object, because write-excel-file looks texts up in one.
- */
-function toXlsxCell(value: string | number | undefined) {
-  if (typeof value !== 'string') return value;
-  const text = value.replace(/(?![\n\t])[\p{Cc}\p{Cn}\uFFFD]|_(?=x[\da-f]{4}_)/giu, toCodes);
-  return { value: text in {} ? toCodes(text) : text, type: String };
-}
-
-function toCodes(text: string): string {
-  return text.replace(/[\s\S]/g, (unit) => {
-    return `_x${unit.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}_`;
-  });
 }
 
 /**
