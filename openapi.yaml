@@ -4,28 +4,28 @@ info:
   version: 0.2.0
   summary: Store health plans and search them within a second.
   description: |
-    Planbase stores each benefit plan as one JSON document: the plan, its cost shares and the services it covers. A
-    successful write is durable. The search index follows within about a second.
+    Planbase stores each benefit plan as one JSON document: the plan, its cost sharing, and the services it covers. A
+    successful write is durable, and searchable within about a second.
 
-    **Concurrency.** `PUT`, `PATCH` and `DELETE` need the plan's current `ETag` in `If-Match`, so that nobody
-    overwrites a change that they have not seen.
+    **Concurrency.** `PUT`, `PATCH` and `DELETE` require the plan's current `ETag` in `If-Match`, so you cannot
+    overwrite a change that you have not seen.
 
-    **Retries.** Send an `Idempotency-Key` with a write, and it is safe to send again.
+    **Retries.** Send an `Idempotency-Key` with a write to make it safe to retry.
 
-    **Reading your own writes.** Every write returns a `Change-Token`. Send it with a read or a search to get a
-    response that includes the write. An import with `hasToken=true` ends with one for all its writes.
+    **Reading your own writes.** Every write returns a `Change-Token`. Send it with a read or a search to get a response
+    that includes the write. An import with `hasToken=true` ends with one token that covers all of its writes.
 
-    **Public plans.** An operator can let anybody read one organization's current plans. The operations marked
-    `x-public` then also work without a token.
+    **Public plans.** An operator can let anyone read one organization's current plans. The operations marked `x-public`
+    then also work without a token.
 
-    **Errors** are `application/problem+json` (RFC 9457). `type` identifies the kind of error, `detail` says what to
-    do. The header `Trace-Id` has the id by which the log of the server has the request. Unknown query parameters are
-    rejected with 400, so that a misspelled filter does not match everything.
+    **Errors** are `application/problem+json` (RFC 9457). `type` identifies the kind of error, and `detail` says what to
+    do. The `Trace-Id` header identifies the request in the server's logs. Unknown query parameters are rejected with
+    400, so that a misspelled filter does not match everything.
 
-    **Errors without a body.** The HTTP server itself rejects malformed HTTP (400), more than 16 KB or 200 headers
-    (431) and unsupported HTTP versions (505), and closes the connection. It also closes the connection if more bytes
-    arrive before a request is answered, so do not pipeline requests or send trailers. The write may have been done by
-    then: retry with the same `Idempotency-Key`.
+    **Errors without a body.** The HTTP server itself rejects malformed HTTP (400), more than 16 KB or 200 headers (431)
+    and unsupported HTTP versions (505), and closes the connection. It also closes the connection if more bytes arrive
+    before a request is answered, so do not pipeline requests or send trailers. The write may already have succeeded, so
+    retry with the same `Idempotency-Key`.
   license:
     name: MIT
     identifier: MIT
@@ -33,15 +33,15 @@ servers:
   - url: /
 tags:
   - name: plans
-    description: Create, read, change and delete plans.
+    description: Create, read, update, and delete plans.
   - name: quotes
     description: Find out which plans a household can buy, and what each will cost.
   - name: search
     description: Find plans and the objects in them.
   - name: feed
-    description: Follow all changes, from any point.
+    description: Follow all changes, starting from any position.
   - name: operations
-    description: Health, metrics and maintenance.
+    description: Health, metrics, and maintenance.
 security:
   - oauth: []
 
@@ -53,67 +53,71 @@ paths:
       tags: [plans]
       summary: List plans
       description: >-
-        Returns the plans that match all given filters. Results come from the search index, which lags writes by about
-        a second; send a `Change-Token` to include a write, unless the index rejected that plan. Plans written while
-        you page are neither repeated nor skipped, unless the write changes the property that you sort by. For a
+        Returns the plans that match all given filters. Results come from the search index, which lags writes by about a
+        second; send a `Change-Token` to include a write, unless the index rejected that plan. Plans written while you
+        paginate are neither repeated nor skipped, unless the write changes the property that you sort by. For a
         consistent snapshot, use `searchPlans` with `paged`.
       security:
         - oauth: ['plans:read']
       parameters:
         - name: org
           in: query
-          description: Only plans of this organisation.
+          description: Only plans that belong to this organization.
           schema: { $ref: '#/components/schemas/Org' }
         - name: planType
           in: query
-          description: Only plans of this type. Like those of the other filters, its case does not matter.
+          description: Only plans of this type, such as HMO or PPO. Like the other filters, it is case-insensitive.
           schema: { type: string, minLength: 1, maxLength: 64 }
           example: inNetwork
         - name: objectId
           in: query
           style: form
           explode: true
-          description: Only these plans. Repeat it for up to 20; with `include=plan`, one request returns them all.
+          description: >-
+            Only these plans. Repeat the parameter for up to 20 plans; add `include=plan` to get them all in one
+            request.
           schema: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/ObjectId' } }
         - name: planYear
           in: query
           style: form
           explode: true
           description: >-
-            Only plans of this year. Like the next four, it can be repeated for "any of these". Years, states and metal
-            levels may also be one text with commas, such as `2025,2026`.
+            Only plans for this plan year. Repeat the parameter to match any of several values; the same goes for
+            `state`, `market`, `metalLevel`, and `issuer`. Years, states, and metal levels can also be comma-separated,
+            as in `2025,2026`.
           schema: { type: array, maxItems: 20, items: { type: integer, minimum: 1900, maximum: 2999 } }
           example: [2026]
         - name: state
           in: query
           style: form
           explode: true
-          description: Only plans of this state, by its code or its name.
+          description: Only plans in this state, by postal code or name.
           schema: { type: array, maxItems: 100, items: { type: string, maxLength: 1024 } }
           example: [TX]
         - name: market
           in: query
           style: form
           explode: true
-          description: Only plans of this market.
+          description: Only plans in this market, such as `Individual` or `Small Group`.
           schema: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/Label' } }
         - name: metalLevel
           in: query
           style: form
           explode: true
-          description: Only plans of this metal level.
+          description: Only plans at this metal level.
           schema: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/Words' } }
         - name: issuer
           in: query
           style: form
           explode: true
-          description: Only plans of this insurer, by its whole name.
+          description: Only plans from this insurer, by its full name.
           schema: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/Words' } }
         - name: attribute
           in: query
           style: form
           explode: true
-          description: Only plans with this attribute, as `NAME:VALUE`. If it is repeated, all must match.
+          description: >-
+            Only plans with this attribute, as `NAME:VALUE`. If you repeat the parameter, all attributes must match.
           schema:
             type: array
             maxItems: 10
@@ -127,20 +131,21 @@ paths:
         - name: variant
           in: query
           description: >-
-            `standard` lists each plan of CMS once, as it is sold on the exchange. Without it, a list also has its variants
-            for sale off the exchange (`attribute=variant:00`) and for people with low incomes (`02` to `06`), whose prices
-            others do not get. Plans without variants always match.
+            `standard` lists each CMS plan once, in its on-exchange variant. Otherwise, the list also includes
+            off-exchange variants (`attribute=variant:00`) and cost-sharing reduction variants, which only some people
+            qualify for: `02` and `03` for American Indians and Alaska Natives, and `04` to `06` for lower incomes.
+            Plans without variants always match.
           schema: { type: string, enum: [standard] }
         - name: validOn
           in: query
-          description: Only plans that are valid on this day. Plans without `validFrom` do not match.
+          description: Only plans in effect on this date. Plans without `validFrom` do not match.
           schema: { $ref: '#/components/schemas/Day' }
           example: '2026-03-01'
         - name: county
           in: query
           description: >-
-            Only plans that are sold in this county, by its FIPS code. Plans that are sold only in a part of it, or at other
-            prices there, match only with `zipCode`.
+            Only plans sold in this county, by FIPS code. Plans that are sold in only part of the county, or whose rates
+            vary within it, match only if you also send `zipCode`.
           schema: { $ref: '#/components/schemas/County' }
           example: '48201'
         - name: zipCode
@@ -152,19 +157,20 @@ paths:
           style: form
           explode: true
           description: >-
-            Adds to each plan what it costs people of this age a month and a year in this county, before tax credits. Repeat
-            it for each member of a family. `validOn` selects the prices of a day, otherwise the first ones of the plan count.
+            Adds each plan's monthly premium and yearly cost for a person of this age in `county`, before tax credits.
+            Repeat the parameter for each family member. `validOn` selects the rates in effect on that date; without it,
+            the plan's earliest rates apply.
           schema: { type: array, maxItems: 10, items: { type: integer, minimum: 0, maximum: 120 } }
           example: [40]
         - name: tobaccoAge
           in: query
           style: form
           explode: true
-          description: The same for people who use tobacco.
+          description: Like `age`, for a person who uses tobacco.
           schema: { type: array, maxItems: 10, items: { type: integer, minimum: 0, maximum: 120 } }
         - name: premiumMax
           in: query
-          description: Maximum price a month, for one person.
+          description: Maximum monthly premium for one person.
           schema: { $ref: '#/components/schemas/MonthlyPrice' }
         - name: service
           in: query
@@ -179,9 +185,10 @@ paths:
         - name: q
           in: query
           description: >-
-            Search text, as typed into a search box. Matches plans whose name and insurer contain all of the words, that
-            cover a service whose name does, whose type starts with the text, or whose id it is, also as in the imported
-            file. The last word may be incomplete. Case is ignored. Adds `highlights` to each plan.
+            Search text, as typed into a search box. A plan matches if its name and insurer contain all of the words, if
+            it covers a service whose name contains them, if its type starts with the text, or if the text is its ID,
+            including the ID in the imported file. The last word may be incomplete. Case is ignored. Adds `highlights`
+            to each plan.
           schema: { $ref: '#/components/schemas/Words' }
         - name: copayMin
           in: query
@@ -203,17 +210,17 @@ paths:
           example: 2000
         - name: outOfPocketLimitMin
           in: query
-          description: Minimum of the most that a member pays in a year.
+          description: Lower bound for the plan's out-of-pocket maximum.
           schema: { $ref: '#/components/schemas/Amount' }
         - name: outOfPocketLimitMax
           in: query
-          description: Maximum of the most that a member pays in a year.
+          description: Upper bound for the plan's out-of-pocket maximum.
           schema: { $ref: '#/components/schemas/Amount' }
         - name: serviceCopayMin
           in: query
           description: >-
-            Minimum copay of a covered service. One service must match all service filters. Benefits with a
-            coinsurance have no fixed price, and do not match.
+            Minimum copay of a covered service. A single service must match all of the service filters. Benefits with
+            coinsurance have no fixed cost, so they do not match.
           schema: { $ref: '#/components/schemas/Amount' }
         - name: serviceCopayMax
           in: query
@@ -222,12 +229,14 @@ paths:
         - name: serviceDeductibleMin
           in: query
           description: >-
-            Minimum deductible of a covered service. For a benefit, this is 0 if `deductibleApplies` is `no`, otherwise that
-            of the plan: for drugs, whose `code` has the word `drugs`, its `drugDeductible` if it has one.
+            Minimum deductible of a covered service. For a benefit, this is 0 if `deductibleApplies` is `no`, and the
+            plan's deductible otherwise. Drug benefits, whose `code` contains the word `drugs`, use the plan's
+            `drugDeductible` if it has one.
           schema: { $ref: '#/components/schemas/Amount' }
         - name: serviceDeductibleMax
           in: query
-          description: Maximum deductible of a covered service. 0 finds services at their price from the first day.
+          description: >-
+            Maximum deductible of a covered service. Use 0 to find services to which the deductible does not apply.
           schema: { $ref: '#/components/schemas/Amount' }
         - name: createdFrom
           in: query
@@ -241,10 +250,11 @@ paths:
         - name: sort
           in: query
           description: >-
-            Sort order; `-` means descending. Names are in alphabetical order, whatever their case and accents. Plans
-            without the value come last, and ties are sorted by `objectId`. `serviceCopay` is the copay of the service
-            that `service` or `serviceName` selects. The last four need `county` and `age`: the price a month, and that of
-            a year without care, with diabetes, and with so much care that the member pays the yearly limit.
+            Sort order; `-` means descending. Names sort alphabetically, ignoring case and accents. Plans without the
+            value come last, and ties are sorted by `objectId`. `serviceCopay` is the copay for the service that
+            `service` or `serviceName` selects. The last four require `county` and `age`. They are the monthly premium
+            and the yearly cost with no care, with diabetes care, and in the worst case, when the member reaches the
+            out-of-pocket maximum.
           schema:
             type: string
             enum:
@@ -257,17 +267,17 @@ paths:
           style: form
           explode: true
           description: >-
-            `total` adds the exact number of matching plans. `plan` adds the whole plan to each item, as `getPlan` returns
-            it; then `limit` is at most 20. It may be newer than the index, and is absent if the plan was deleted in
-            between.
+            `total` adds the exact number of matching plans. `plan` adds the full plan to each item, as `getPlan`
+            returns it, and caps `limit` at 20. The full plan may be newer than the index, and is absent if it has since
+            been deleted.
           schema: { type: array, maxItems: 2, items: { type: string, enum: [plan, total] } }
         - name: facets
           in: query
           style: form
           explode: true
           description: >-
-            Adds the 50 most frequent values of these fields among the matching plans, with their numbers. Repeat it for
-            several fields.
+            Adds the 50 most frequent values of these fields among the matching plans, with their counts. Repeat the
+            parameter for several fields.
           schema:
             type: array
             maxItems: 6
@@ -296,11 +306,11 @@ paths:
       tags: [plans]
       summary: Create a plan
       description: >-
-        Creates a plan and everything in it. Every `objectId` must be unused in the whole store, otherwise the request
-        fails with 409 `object-owned`. This includes services, even if other plans cover the same ones: so begin the ids
-        in a plan with its own, as in `example.com:P-100:2026:eye-exam`. What a service has in common with those of other
-        plans is the `code` of a benefit. The new plan becomes searchable within about a second; send `Prefer: wait=5` to wait for that.
-        To try the example on a development instance, delete the existing example plan first (`deletePlan` with
+        Creates a plan and everything in it. Every `objectId` must be unique across the store, or the request fails with
+        409 `object-owned`. That includes services, even if other plans cover the same ones, so prefix the IDs in a plan
+        with the plan's own ID, as in `example.com:P-100:2026:eye-exam`. To identify the same service across plans, use
+        the benefit's `code`. The new plan becomes searchable within about a second; send `Prefer: wait=5` to wait for
+        that. To try the example on a development instance, delete the existing example plan first (`deletePlan` with
         `If-Match: *`).
       security:
         - oauth: ['plans:write']
@@ -312,8 +322,8 @@ paths:
         - name: isDryRun
           in: query
           description: >-
-            Checks the plan without writing it, also one that exists already. Whether its ids are free shows only when you
-            write it.
+            Validates the plan without writing it, even if it already exists. A dry run does not check whether its IDs
+            are in use.
           schema: { type: boolean, default: false }
       requestBody:
         required: true
@@ -322,7 +332,7 @@ paths:
             schema: { $ref: '#/components/schemas/Plan' }
       responses:
         '200':
-          description: The plan is valid, and was not written. Only with `isDryRun=true`.
+          description: The plan is valid and was not written. Only with `isDryRun=true`.
           content:
             application/json:
               schema: { $ref: '#/components/schemas/Plan' }
@@ -340,7 +350,7 @@ paths:
               schema: { $ref: '#/components/schemas/Plan' }
         '204':
           description: >-
-            Created, without a body, because of `Prefer: return=minimal` or because the token lacks `plans:read`.
+            Created. The response has no body because you sent `Prefer: return=minimal` or the token lacks `plans:read`.
           headers: *created
         '400': { $ref: '#/components/responses/Malformed' }
         '401': { $ref: '#/components/responses/Unauthenticated' }
@@ -383,12 +393,12 @@ paths:
           style: form
           explode: true
           description: >-
-            `meant` adds `services` and `planNames`, for a search box. If nothing contains the text, they have what is
-            written similarly. Abbreviations such as PCP stand for their service.
+            `meant` adds `services` and `planNames`, for use in a search box. If nothing contains the text, they list
+            similar spellings. Abbreviations such as PCP match the service they stand for.
           schema: { type: array, maxItems: 1, items: { type: string, enum: [meant] } }
       responses:
         '200':
-          description: Suggestions, the most frequent first.
+          description: Suggestions, most frequent first.
           content:
             application/json:
               schema: { $ref: '#/components/schemas/Suggestions' }
@@ -406,10 +416,10 @@ paths:
       tags: [quotes]
       summary: Quote plans for a household
       description: >-
-        Returns the plans that these people can buy where they live, each once and in the variant that they get, with the
-        monthly premium after the premium tax credit and the cost of their care. Nothing is stored. This is a `POST` so that
-        incomes and health needs stay out of URLs; they are never logged or cached either. If a ZIP code is in several
-        counties, the response is 422 and lists them in `counties`.
+        Returns the plans that a household can buy where it lives, with the monthly premium after the premium tax credit
+        and the cost of care. Each plan appears once, in the variant that the household qualifies for. Nothing is
+        stored. This is a `POST` to keep incomes and health needs out of URLs; they are never logged or cached, either.
+        If the ZIP code spans several counties, the response is a 422 that lists them in `counties`.
       security:
         - oauth: ['plans:read']
       parameters:
@@ -437,7 +447,7 @@ paths:
           description: The quote.
           headers:
             Cache-Control:
-              description: A quote is personal, so no cache may keep it.
+              description: Quotes contain personal information and must not be cached.
               required: true
               schema: { type: string, const: no-store }
           content:
@@ -462,8 +472,8 @@ paths:
       tags: [search]
       summary: Find counties by ZIP code, city or name
       description: >-
-        Returns the counties that a text may mean, each once. Those in which your organization has plans come first,
-        then whole names before beginnings, then larger places before smaller ones. ZIP codes and cities are from
+        Returns the counties that match the text, each once. Counties where your organization has plans come first, then
+        exact matches before prefix matches, then larger places before smaller ones. ZIP codes and cities are from
         GeoNames (geonames.org), licensed under CC BY 4.0.
       security:
         - oauth: ['plans:read']
@@ -471,7 +481,7 @@ paths:
         - name: q
           in: query
           required: true
-          description: A ZIP code, a county's FIPS code, or the beginning of a city or county, with or without its state.
+          description: A ZIP code, a county FIPS code, or the start of a city or county name, with or without the state.
           schema: { $ref: '#/components/schemas/Words' }
           example: Houston, TX
         - name: limit
@@ -481,7 +491,7 @@ paths:
         - $ref: '#/components/parameters/ChangeToken'
       responses:
         '200':
-          description: The counties, the most likely first.
+          description: The counties, best match first.
           content:
             application/json:
               schema: { $ref: '#/components/schemas/Places' }
@@ -499,10 +509,10 @@ paths:
       tags: [search]
       summary: Search plans and their objects
       description: >-
-        Searches with a subset of the Elasticsearch query DSL. Every object in a plan is a document of its own: the
-        plan, its cost shares, its services. Use `has_child` and `has_parent` to match related documents. Unsupported
-        queries fail with 422, which names the place and the alternatives. Results include only plans that the caller
-        may see.
+        Searches with a subset of the Elasticsearch query DSL. Every object in a plan is a separate document: the plan
+        itself, its cost shares, and its services. Use `has_child` and `has_parent` to match related documents.
+        Unsupported queries fail with a 422 that points to the clause and lists the alternatives. Results include only
+        plans that the caller can access.
       security:
         - oauth: ['plans:read']
       parameters:
@@ -514,7 +524,7 @@ paths:
             schema: { $ref: '#/components/schemas/SearchRequest' }
             examples:
               plan:
-                summary: A plan by its id
+                summary: A plan by its ID
                 value: { query: { match: { _id: 12xvxc345ssdsds-508 } } }
               children:
                 summary: All children of a plan
@@ -567,15 +577,16 @@ paths:
       description: >-
         Returns the plan as stored. Send its `ETag` in `If-None-Match` to get 304 if it has not changed. The response
         may come from a cache that is at most a second old (`Cache-Status`). Send a `Change-Token` to include a write,
-        or `Cache-Control: no-cache` for the current state. With `asOf`, returns an earlier state, always from the store.
+        or `Cache-Control: no-cache` for the current state. With `asOf`, it returns an earlier state, which is never
+        served from the cache.
       security:
         - oauth: ['plans:read']
       parameters:
         - name: asOf
           in: query
           description: >-
-            Returns the plan as it was stored at this time, with the `ETag` that it had; 404 if it did not exist then.
-            Also works for a plan that was deleted later.
+            Returns the plan as it was stored at this time, with the `ETag` it had then, or 404 if it did not exist.
+            Also works for a plan that has since been deleted.
           schema: { type: string, format: date-time }
           example: '2026-03-01T00:00:00Z'
         - $ref: '#/components/parameters/IfMatch'
@@ -614,13 +625,13 @@ paths:
       tags: [plans]
       summary: Create or replace a plan
       description: >-
-        Replaces the whole plan if its `ETag` is in `If-Match`. With `If-None-Match: *` instead, creates the plan if
-        it does not exist. Sending an unchanged plan keeps its revision. `objectId` and `_org` cannot be changed.
+        Replaces the whole plan if its `ETag` is in `If-Match`. With `If-None-Match: *` instead, creates the plan if it
+        does not exist. Sending an unchanged plan keeps its revision. `objectId` and `_org` cannot be changed.
 
 
-        If you get no answer, send the request again: these conditions keep it from being applied twice. With an
-        `Idempotency-Key`, you then get the first answer. Without one, a 412 may mean that the first request succeeded:
-        read the plan.
+        If you get no response, retry; these preconditions keep the request from being applied twice. With an
+        `Idempotency-Key`, the retry returns the original response. Without one, a 412 may mean that the first request
+        succeeded, so read the plan to check.
       security:
         - oauth: ['plans:write']
       parameters:
@@ -655,7 +666,7 @@ paths:
               schema: { $ref: '#/components/schemas/Plan' }
         '204':
           description: >-
-            Stored, without a body, because of `Prefer: return=minimal` or because the token lacks `plans:read`.
+            Stored. The response has no body because you sent `Prefer: return=minimal` or the token lacks `plans:read`.
           headers: *written
         '400': { $ref: '#/components/responses/Malformed' }
         '401': { $ref: '#/components/responses/Unauthenticated' }
@@ -680,11 +691,11 @@ paths:
         Changes parts of the plan if its `ETag` is in `If-Match`. The `Content-Type` selects the kind of patch:
 
         - `application/json`: a partial plan. Its values replace the stored ones. An object in a list is matched by its
-          `objectId`, and the price of a network tier by its `tier`; a new one is added to the list, and must be
-          complete. Nothing is removed.
+          `objectId`, and a network tier's cost sharing by its `tier`. An unmatched object is added to the list and must
+          be complete. Nothing is removed.
         - `application/merge-patch+json`: JSON Merge Patch (RFC 7396). Replaces lists as a whole.
         - `application/json-patch+json`: JSON Patch (RFC 6902), which can remove a service from its list. A failed
-          `test` returns 409, a path that does not exist 422. Using `test` requires the scope `plans:read`.
+          `test` returns 409, and a path that does not exist returns 422. Using `test` requires the `plans:read` scope.
 
         If the result is not a valid plan, nothing changes. `objectId` and `_org` cannot be changed.
       security:
@@ -734,7 +745,7 @@ paths:
               schema: { $ref: '#/components/schemas/Plan' }
         '204':
           description: >-
-            Updated, without a body, because of `Prefer: return=minimal` or because the token lacks `plans:read`.
+            Updated. The response has no body because you sent `Prefer: return=minimal` or the token lacks `plans:read`.
           headers: *written
         '400': { $ref: '#/components/responses/Malformed' }
         '401': { $ref: '#/components/responses/Unauthenticated' }
@@ -794,8 +805,8 @@ paths:
       tags: [plans]
       summary: Get the indexing status of a plan
       description: >-
-        Says whether the last write of the plan is searchable, and when it reached each stage. Also works for a
-        recently deleted plan, until its removal from the index is complete.
+        Reports whether the plan's latest write is searchable, and when it reached each stage. Also works for a recently
+        deleted plan, until it has been removed from the index.
       security:
         - oauth: ['plans:read']
       responses:
@@ -821,8 +832,8 @@ paths:
       tags: [plans]
       summary: List the revisions of a plan
       description: >-
-        Returns who changed the plan, how and when, newest first. Revisions outlive the plan. If the plan belonged to
-        several organisations over time, each sees only its own revisions. New revisions are listed after about a
+        Returns who changed the plan, how, and when, newest first. Revisions outlive the plan. If the plan belonged to
+        several organizations over time, each sees only its own revisions. New revisions are listed after about a
         second; send a `Change-Token` to include a write.
       security:
         - oauth: ['plans:read']
@@ -855,7 +866,7 @@ paths:
       operationId: getRevision
       tags: [plans]
       summary: Get a revision of a plan
-      description: Returns the plan as it was at this revision. Available as soon as the write has been answered.
+      description: Returns the plan as it was at this revision. Available as soon as the write returns.
       security:
         - oauth: ['plans:read']
       responses:
@@ -882,12 +893,12 @@ paths:
       tags: [plans]
       summary: Undo a revision of a plan
       description: |
-        Takes back what this revision has changed, and keeps all later changes. Send the plan's current `ETag` in
-        `If-Match`. The history then has a new revision, with the operation `patch`.
+        Reverts the changes made in this revision and keeps all later changes. Send the plan's current `ETag` in
+        `If-Match`. The undo is recorded as a new revision with the operation `patch`.
 
-        - If later revisions have changed the same values, returns 409 `undo-conflict`, whose `errors` list them.
-        - A revision that has deleted the plan brings it back. Send no `If-Match`, because there is no plan.
-        - A revision that has created the plan returns 409 `undo-conflict`: delete the plan instead.
+        - If later revisions changed the same values, the response is 409 `undo-conflict`, and `errors` lists them.
+        - Undoing a deletion restores the plan. Omit `If-Match`, because there is no current plan.
+        - Undoing the plan's creation returns 409 `undo-conflict`. Delete the plan instead.
       security:
         - oauth: ['plans:read', 'plans:write']
       parameters:
@@ -904,7 +915,7 @@ paths:
             application/json:
               schema: { $ref: '#/components/schemas/Plan' }
         '204':
-          description: 'Undone, without a body, because of `Prefer: return=minimal`.'
+          description: 'Undone. The response has no body because you sent `Prefer: return=minimal`.'
           headers: *written
         '400': { $ref: '#/components/responses/Malformed' }
         '401': { $ref: '#/components/responses/Unauthenticated' }
@@ -927,8 +938,8 @@ paths:
       tags: [plans]
       summary: Compare a plan with an earlier state or another plan
       description: >-
-        Lists the values that differ. Without parameters, these are the changes of the last write. Ids and the order of
-        lists do not count.
+        Lists the values that differ. Without parameters, it shows what the latest write changed. IDs and list order are
+        ignored.
       security:
         - oauth: ['plans:read']
       parameters:
@@ -943,8 +954,8 @@ paths:
         - name: with
           in: query
           description: >-
-            Compares the plan with this other plan, such as last year's, instead of an earlier revision. Both as they are
-            now.
+            Compares the plan with another plan, such as last year's, instead of an earlier revision. Uses the current
+            revision of both.
           schema: { $ref: '#/components/schemas/ObjectId' }
       responses:
         '200':
@@ -969,8 +980,8 @@ paths:
       tags: [plans]
       summary: Get an object
       description: >-
-        Returns any object by its `objectId`, with everything in it: a plan, a service entry, a service or a cost
-        share. `ETag` is that of the plan that contains the object, and `Link` points to that plan.
+        Returns any object by its `objectId`, with everything in it: a plan, a service entry, a service, or a cost
+        share. `ETag` and `Link` refer to the plan that contains the object.
       security:
         - oauth: ['plans:read']
       parameters:
@@ -1017,7 +1028,7 @@ paths:
         example: 2026
       - name: org
         in: query
-        description: The organization, if it is not that of the token.
+        description: The organization. Defaults to the token's organization.
         schema: { $ref: '#/components/schemas/Org' }
     get:
       operationId: getMarket
@@ -1045,7 +1056,8 @@ paths:
       tags: [plans]
       summary: Declare a market
       description: >-
-        Replaces each list that you send and keeps the others. An empty list removes one. The last declaration wins.
+        Replaces each list that you send and keeps the others. Send an empty list to remove one. The last declaration
+        wins.
       security:
         - oauth: ['plans:write']
       requestBody:
@@ -1079,21 +1091,21 @@ paths:
       tags: [feed]
       summary: List or stream changes
       description: |
-        Returns every change after a position, exactly once. Use it to keep a copy of the plans up to date. Changes of
-        one organisation are in order; changes of different organisations may not be.
+        Returns every change after a position, exactly once. Use it to keep a copy of the plans up to date. Changes are
+        ordered within an organization, but not necessarily across organizations.
 
-        - `Accept: application/json` returns a page. `Link` always names the next page; if the page is empty, poll
-          again later.
+        - `Accept: application/json` returns a page. `Link` always names the next page; if the page is empty, poll again
+          later.
         - `Accept: text/event-stream` opens a stream of server-sent events. Each `change` event has a `Change` as its
-          data. To resume after a disconnect, send the last event id in `Last-Event-ID`.
+          data. To resume after a disconnect, send the last event ID in `Last-Event-ID`.
 
-        The stream ends with one of these events, whose data has a `reason`. Continue from the position `since` in it,
-        except after `resync`:
+        The stream ends with one of these events, whose data includes a `reason`. Except after `resync`, resume from the
+        event's `since` position:
 
-        - `resync`: the position is too old. Read all plans again (`exportPlans`), then continue from the `Change-Token`
-          of the export.
+        - `resync`: the position is too old. Read all plans again (`exportPlans`), then continue from the export's
+          `Change-Token`.
         - `expired`: the token has expired. Reconnect with a new one.
-        - `slow`: the client reads too slowly. Reconnect.
+        - `slow`: the client is reading too slowly. Reconnect.
         - `stopping`: the server is shutting down. Reconnect.
       security:
         - oauth: ['plans:read']
@@ -1135,8 +1147,8 @@ paths:
       tags: [operations]
       summary: Get the pipeline status
       description: >-
-        Shows how many changes are still being indexed, how many failed, and the state of Redis, the message broker
-        and the search index. Use it for monitoring and troubleshooting.
+        Shows how many changes are still being indexed, how many failed, and the state of Redis, the message broker, and
+        the search index. Use it for monitoring and troubleshooting.
       security:
         - oauth: ['plans:admin']
       responses:
@@ -1213,8 +1225,8 @@ paths:
       tags: [operations]
       summary: Drop a dead letter
       description: >-
-        Deletes the message for good, without retrying it. Its plan stays unindexed until it is written again. For the
-        queue `history`, the revision will be missing from the history.
+        Permanently deletes the message without retrying it. Its plan stays unindexed until it is written again. If the
+        message is from the `history` queue, the revision will be missing from the history.
       security:
         - oauth: ['plans:admin']
       responses:
@@ -1237,9 +1249,9 @@ paths:
       tags: [operations]
       summary: Redrive a dead letter
       description: >-
-        Makes the plan or revision pending again, and removes the message. An old message never restores an old
-        plan: the search consumer indexes the current one. An unreadable message can only be dropped, and is answered
-        404.
+        Marks the plan or revision as pending again and removes the message. An old message never restores an old plan,
+        because the search consumer always indexes the current one. An unreadable message returns 404 and can only be
+        dropped.
       security:
         - oauth: ['plans:admin']
       responses:
@@ -1262,7 +1274,8 @@ paths:
       operationId: redriveDeadLetters
       tags: [operations]
       summary: Redrive all dead letters
-      description: Redrives all dead letters whose messages are readable, or those of one queue. See `redriveDeadLetter`.
+      description: >-
+        Redrives every dead letter with a readable message, optionally for one queue only. See `redriveDeadLetter`.
       security:
         - oauth: ['plans:admin']
       parameters:
@@ -1287,9 +1300,9 @@ paths:
       tags: [operations]
       summary: Rebuild the search index
       description: >-
-        Builds a new search index next to the live one and switches to it when it is complete. Reads, writes and
-        searches continue. Use it after an upgrade that changes the mapping. Only one rebuild can run at a time.
-        Follow it with `getRebuild`.
+        Builds a new search index alongside the live one and switches to it when it is complete. Reads, writes, and
+        searches continue. Use it after an upgrade that changes the mapping. Only one rebuild can run at a time. Track
+        its progress with `getRebuild`.
       security:
         - oauth: ['plans:admin']
       responses:
@@ -1317,14 +1330,14 @@ paths:
       operationId: getRebuild
       tags: [operations]
       summary: Get a rebuild
-      description: Returns the state and progress of a rebuild. The last hundred are kept.
+      description: Returns the state and progress of a rebuild. The last 100 are kept.
       security:
         - oauth: ['plans:admin']
       parameters:
         - name: rebuildId
           in: path
           required: true
-          description: The id that `startRebuild` returned.
+          description: The ID that `startRebuild` returned.
           schema: { $ref: '#/components/schemas/RebuildId' }
       responses:
         '200':
@@ -1351,40 +1364,41 @@ paths:
         result per line, in the same order, while you are still sending. Each line is a separate write: one that fails
         does not affect the others.
 
-        - An existing plan that is equal returns 200 `unchanged`, so you can send the same import again.
-        - An existing plan that differs returns 409, or is replaced with `existing=replace`.
-        - A line `{"revision": 1511222400000000, "plan": {…}}`, as an export has it with `hasRevisions=true`, only
-          replaces that revision. If somebody has changed or deleted the plan since, the line returns 412.
-        - A line `{"revision": 1511222400000000, "delete": "OBJECT-ID"}` deletes that plan, whatever `existing` says,
-          and returns 204 `deleted`; or 412 if somebody has changed the plan since that revision. If there is no such
-          plan, it returns 204 `unchanged`.
-        - Read the results while sending. The server stops reading lines when you do not.
+        - A plan that is identical to the stored one returns 200 `unchanged`, so you can safely repeat an import.
+        - A plan that differs from the stored one returns 409, unless you send `existing=replace`.
+        - A line `{"revision": 1511222400000000, "plan": {…}}`, as exported with `hasRevisions=true`, replaces only that
+          revision. If someone has changed or deleted the plan since, the line returns 412.
+        - A line `{"revision": 1511222400000000, "delete": "OBJECT-ID"}` deletes that plan, regardless of `existing`,
+          and returns 204 `deleted`. It returns 412 if someone has changed the plan since that revision. If there is no
+          such plan, it returns 204 `unchanged`.
+        - Read the results while sending. If you stop reading, so does the server.
         - Skip blank lines in the response; they keep the connection alive.
-        - Add `hasToken=true` to find all plans in a search directly afterwards: the response then ends with a line
+        - Add `hasToken=true` to search the plans right after the import. The response then ends with a line
           `{"token":"…"}`. Send this token as `Change-Token`.
 
         The import ends early when the store is unavailable or the server shuts down (503), when the token expires
-        (401), or when you send nothing for some minutes (408). If the last result has one of these statuses, continue
-        from the first line that has it.
+        (401), or when you send nothing for several minutes (408). If the last result has one of these statuses,
+        continue from the first line that has it.
       security:
         - oauth: ['plans:write']
       parameters:
         - name: existing
           in: query
           description: >-
-            How to treat an existing plan that differs: `keep` it and return 409 for the line, or `replace` it.
+            What to do when a plan differs from the stored one: `keep` the stored plan and return 409 for the line, or
+            `replace` it.
           schema: { type: string, enum: [keep, replace], default: keep }
         - name: hasToken
           in: query
           description: >-
-            Whether the response ends with an `ImportToken`, also if the import ends early. If that line is missing, the
+            Whether the response ends with an `ImportToken`, even if the import ends early. If that line is missing, the
             connection was lost.
           schema: { type: boolean, default: false }
         - $ref: '#/components/parameters/OnBehalfOf'
         - $ref: '#/components/parameters/ChangeReason'
         - name: Prefer
           in: header
-          description: With `handling=strict` (RFC 7240), refuses the same plans as a strict write.
+          description: With `handling=strict` (RFC 7240), the import rejects the same plans as a strict write.
           schema: { type: string, maxLength: 1024 }
           example: handling=strict
       requestBody:
@@ -1393,7 +1407,7 @@ paths:
           application/x-ndjson:
             schema:
               anyOf:
-                - { type: string, title: the whole text, description: 'Lines, each with one of the following.' }
+                - { type: string, title: the whole text, description: One of the following per line. }
                 - $ref: '#/components/schemas/Plan'
                 - $ref: '#/components/schemas/PlanAtRevision'
                 - $ref: '#/components/schemas/PlanDeletion'
@@ -1423,13 +1437,13 @@ paths:
       tags: [plans]
       summary: Export plans
       description: |
-        Streams every plan that the caller may see, one per line (NDJSON), in a form that `importPlans` accepts. Plans
-        that change during the export may be left out. For a complete copy, read all changes after the `Change-Token`
-        of the response next (`changes`).
+        Streams every plan that the caller can access, one per line (NDJSON), in a form that `importPlans` accepts.
+        Plans that change during the export may be left out. For a complete copy, follow up by reading all changes after
+        the response's `Change-Token` (`changes`).
 
-        Add `hasMarks=true` to be able to resume: marks between the plans then have a `token`, and the last line has
-        `complete`, or `problem` if the export failed. To resume, send the last token as `from`. Without marks, the
-        connection breaks if the export fails, which clients and proxies cannot detect with HTTP/1.0.
+        Add `hasMarks=true` to make the export resumable. Progress marks between the plans then carry a `token`, and the
+        last line has `complete`, or `problem` if the export failed. To resume, send the last token as `from`. Without
+        marks, a failed export drops the connection, which HTTP/1.0 clients and proxies cannot tell from a normal end.
       security:
         - oauth: ['plans:read']
       parameters:
@@ -1440,8 +1454,8 @@ paths:
         - name: hasRevisions
           in: query
           description: >-
-            Whether each line also has the revision of its plan. If you import such a line after an edit, it overwrites
-            nobody else's change.
+            Whether each line includes the plan's revision. If you edit such a line and import it, it cannot overwrite
+            someone else's change.
           schema: { type: boolean, default: false }
         - name: from
           in: query
@@ -1450,7 +1464,7 @@ paths:
           example: '1511222400000000.1511222300000000'
       responses:
         '200':
-          description: The plans, the least recently changed first.
+          description: The plans, least recently changed first.
           headers:
             Change-Token:
               description: The position to continue from with `changes`.
@@ -1490,8 +1504,9 @@ paths:
       tags: [operations]
       summary: Check readiness
       description: >-
-        Returns 200 if the process can serve requests. To become ready, it needs Redis. It then stays ready while engines
-        are down, because some requests still work: searches without Redis, and writes without Elasticsearch.
+        Returns 200 if the process can serve requests. To become ready, it needs Redis. It then stays ready during a
+        Redis or Elasticsearch outage, because some requests still work: searches without Redis, and writes without
+        Elasticsearch.
       security: []
       responses:
         '200':
@@ -1526,17 +1541,18 @@ components:
     oauth:
       type: oauth2
       description: >-
-        Send a JWT access token (RFC 9068) as `Authorization: Bearer TOKEN`. Its scopes decide which operations are
-        allowed, its organisation which plans. If a token is rejected, `detail` says why. Get it from the issuer of your
-        installation, whose addresses are in `/openapi.json` there.
+        Send a JWT access token (RFC 9068) as `Authorization: Bearer TOKEN`. Its scopes determine which operations you
+        can call, and its organization determines which plans you can access. If a token is rejected, `detail` says why.
+        Get a token from your installation's identity provider, whose URLs are listed in that installation's
+        `/openapi.json`.
       flows:
         authorizationCode:
           authorizationUrl: /oauth/auth
           tokenUrl: /oauth/token
           scopes: &scopes
             plans:read: Read plans.
-            plans:write: Create, change and delete plans.
-            plans:admin: Cross the borders of organisations, and run the pipeline.
+            plans:write: Create, update, and delete plans.
+            plans:admin: Access all organizations and manage the pipeline.
         clientCredentials:
           tokenUrl: /oauth/token
           scopes: *scopes
@@ -1558,18 +1574,18 @@ components:
       name: revision
       in: path
       required: true
-      description: The number of the revision.
+      description: The revision number.
       schema: { $ref: '#/components/schemas/RevisionNumber' }
     DeadLetterId:
       name: deadLetterId
       in: path
       required: true
-      description: The id of the dead letter.
+      description: The ID of the dead letter.
       schema: { $ref: '#/components/schemas/DeadLetterId' }
     DeadLetterQueue:
       name: queue
       in: query
-      description: Only dead letters of this queue.
+      description: Only dead letters from this queue.
       schema: { $ref: '#/components/schemas/WorkQueue' }
     ChangeToken:
       name: Change-Token
@@ -1582,13 +1598,15 @@ components:
     Limit:
       name: limit
       in: query
-      description: Maximum number of items in a page.
+      description: Maximum number of items per page.
       schema: { type: integer, minimum: 1, maximum: 100, default: 20 }
       example: 20
     Cursor:
       name: cursor
       in: query
-      description: The `cursor` of the previous page. Or follow its `Link`, which is the whole request.
+      description: >-
+        The `cursor` from the previous page. Alternatively, follow that page's `Link` header, which holds the complete
+        URL.
       schema: { $ref: '#/components/schemas/Position' }
     CacheControl:
       name: Cache-Control
@@ -1600,20 +1618,20 @@ components:
       name: since
       in: query
       description: >-
-        The position to continue after: a `Change-Token`, the `position` of a change or the id of an event. Omit it to
-        start with the oldest change that is still kept; earlier ones are missing, so begin a copy of the plans with
-        `exportPlans`. A position that is too old returns 410.
+        The position to continue after: a `Change-Token`, the `position` of a change or the ID of an event. Omit it to
+        start with the oldest change that is still retained. Older changes are gone, so use `exportPlans` to start a
+        full copy. A position that is too old returns 410.
       schema: { $ref: '#/components/schemas/Position' }
       example: '1511222400000000'
     ChangesLimit:
       name: limit
       in: query
-      description: Maximum number of changes in a page. Pages with large changes are shorter.
+      description: Maximum number of changes per page. Pages with large changes are shorter.
       schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }
     LastEventId:
       name: Last-Event-ID
       in: header
-      description: The id of the last event received. Takes precedence over `since`. Only for event streams.
+      description: The ID of the last event received. Takes precedence over `since`. Only for event streams.
       schema: { $ref: '#/components/schemas/Position' }
       example: '1511222400000000'
     IdempotencyKey:
@@ -1621,7 +1639,7 @@ components:
       in: header
       description: >-
         A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same
-        key and body returns the first response instead of creating another plan. The same key with another body
+        key and body returns the first response instead of creating another plan. Reusing the key with a different body
         returns 422.
       schema: { type: string, minLength: 1, maxLength: 255 }
       example: 8e03978e-40d5-43e8-bc93-6894a57f9324
@@ -1629,34 +1647,34 @@ components:
       name: Idempotency-Key
       in: header
       description: >-
-        A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, the same request with the
-        same key and conditions returns the first response, and changes nothing. Another change of the plan with this key
-        is made as if it had none, and the key then stands for that one.
+        A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request
+        with the same key and preconditions returns the first response and changes nothing. A different change to the
+        plan with the same key is processed as a new request, and the key then refers to that request.
       schema: { type: string }
       example: 8e03978e-40d5-43e8-bc93-6894a57f9324
     OnBehalfOf:
       name: On-Behalf-Of
       in: header
       description: >-
-        The person for whom you make this change, such as a user of your portal. The history shows it as `statedByClient`,
-        next to the subject of the token. It gives no access to anything.
+        The person you are making this change for, such as a user of your portal. The history shows it under
+        `statedByClient`, next to the token's subject. It does not grant any access.
       schema: { $ref: '#/components/schemas/HeaderText' }
       example: Jo%C3%ABlle Baker
     ChangeReason:
       name: Change-Reason
       in: header
-      description: Why you make this change. The history shows it as `statedByClient`.
+      description: Why you are making this change. The history shows it under `statedByClient`.
       schema: { $ref: '#/components/schemas/HeaderText' }
-      example: The insurer has corrected its price list
+      example: The insurer corrected its rates
     Prefer:
       name: Prefer
       in: header
       description: >-
-        Preferences (RFC 7240). `wait=N` waits up to N seconds, at most 30, until the write is searchable;
-        `Indexing-State` has the result. The wait ends early if the server is shutting down or too many requests are
-        waiting. `return=minimal` omits the response body. `handling=strict` also refuses what is probably a mistake: a
-        `state` that does not exist, and a `validTo` before `validFrom`. Other writes accept it, so that you can always
-        send back what is stored.
+        Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable;
+        `Indexing-State` reports the result. The wait ends early if the server is shutting down or too many requests are
+        waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state`
+        that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send
+        back what is stored.
       schema: { type: string, maxLength: 1024 }
       example: wait=5
     IfMatch:
@@ -1672,8 +1690,8 @@ components:
       in: header
       required: true
       description: >-
-        The `ETag` of the plan that you have read, or several, or `*` for any. If the plan has another one now, the
-        request returns 412. Without this header, it returns 428.
+        The `ETag` of the plan as you read it, a list of entity tags, or `*` for any. If the plan's current `ETag` does
+        not match, the request returns 412. Without this header, it returns 428.
       schema: { $ref: '#/components/schemas/EntityTags' }
     IfNoneMatch:
       name: If-None-Match
@@ -1710,7 +1728,7 @@ components:
       required: true
       schema: { type: string }
     NextLink:
-      description: The next page, as `rel="next"` (RFC 8288), relative to the address of the request. Absent on the last page.
+      description: The next page, as `rel="next"` (RFC 8288), relative to the request URL. Absent on the last page.
       schema: { type: string }
     Location:
       description: The path of the new plan.
@@ -1735,12 +1753,13 @@ components:
       schema: { type: integer, format: int64, minimum: 1 }
     RateLimit:
       description: >-
-        How many requests your organisation has left in this minute (`r`), and how many seconds are left of it (`t`).
-        Every answer to a request with a token has it.
+        How many requests your organization has left in the current minute (`r`), and the seconds until the limit resets
+        (`t`). Sent in every response to an authenticated request.
       schema: { type: string }
       example: '"org";r=599988;t=42'
     RateLimitPolicy:
-      description: How many requests your organisation may send (`q`) in a number of seconds (`w`).
+      description: >-
+        How many requests your organization may send (`q`) per window, and the window's length in seconds (`w`).
       schema: { type: string }
       example: '"org";q=600000;w=60'
     WWWAuthenticate:
@@ -1777,13 +1796,13 @@ components:
       content: *problem
       x-problems: [body-timeout]
     Unauthenticated:
-      description: The bearer token is missing, expired or invalid.
+      description: The bearer token is missing, expired, or invalid.
       headers:
         WWW-Authenticate: { $ref: '#/components/headers/WWWAuthenticate' }
       content: *problem
       x-problems: [unauthenticated, invalid-token]
     Forbidden:
-      description: The token lacks a scope, names no organisation, or belongs to another one.
+      description: The token lacks a required scope, has no organization, or belongs to a different organization.
       headers:
         WWW-Authenticate:
           description: The scope that is missing (RFC 6750).
@@ -1804,7 +1823,9 @@ components:
         `errors` lists which.
       headers:
         ETag:
-          description: The entity tag of the stored plan, if it is equal. A repeated request has succeeded before.
+          description: >-
+            The entity tag of the stored plan, if it is identical to the one you sent. This means that an earlier
+            attempt succeeded.
           schema: { $ref: '#/components/schemas/EntityTag' }
       content: *problem
       x-problems: [already-exists, object-owned]
@@ -1814,14 +1835,14 @@ components:
       x-problems: [object-owned]
     OwnedOrFailedTest:
       description: >-
-        An `objectId` in the plan is already in use by another plan; `errors` lists which. Or a `test` of the patch
-        failed.
+        An `objectId` in the plan is already in use by another plan; `errors` lists which. Or a `test` operation in the
+        patch failed.
       content: *problem
       x-problems: [object-owned, patch-test-failed]
     OwnedOrContradicted:
       description: >-
-        Later revisions have changed the same values, or there is nothing to go back to (`undo-conflict`); or an
-        `objectId` in the plan is now in use by another plan (`object-owned`). `errors` lists the places.
+        Later revisions changed the same values, or there is no earlier state to restore (`undo-conflict`); or an
+        `objectId` in the plan is now in use by another plan (`object-owned`). `errors` lists the conflicts.
       content: *problem
       x-problems: [undo-conflict, object-owned]
     Rebuilding:
@@ -1834,8 +1855,9 @@ components:
       content: *problem
       x-problems: [rebuild-running]
     Gone:
-      description: The position is too old, so changes would be missed. Read all plans again (`exportPlans`), then continue
-        from the `Change-Token` of the export.
+      description: >-
+        The position is too old, so changes would be missed. Read all plans again (`exportPlans`), then continue from
+        the export's `Change-Token`.
       content: *problem
       x-problems: [too-old]
     PreconditionFailed:
@@ -1874,8 +1896,8 @@ components:
       x-problems: [invalid-body]
     InvalidOrReused:
       description: >-
-        The body does not match the schema; `errors` lists what to fix. Or the `Idempotency-Key` was used with another
-        body.
+        The body does not match the schema; `errors` lists what to fix. Or the `Idempotency-Key` was already used with a
+        different body.
       content: *problem
       x-problems: [invalid-body, idempotency-key-reused]
     InvalidResult:
@@ -1883,7 +1905,7 @@ components:
       content: *problem
       x-problems: [invalid-body, patch-not-applicable, invalid-result]
     InvalidWithoutChange:
-      description: Without this change, the plan would be invalid; `errors` says why.
+      description: Undoing this change would make the plan invalid; `errors` says why.
       content: *problem
       x-problems: [invalid-result]
     PreconditionRequired:
@@ -1892,8 +1914,8 @@ components:
       x-problems: [precondition-required]
     TooManyRequests:
       description: >-
-        Your organisation has too many of these requests open, or has sent too many in this minute. Retry after
-        `Retry-After` seconds.
+        Your organization has too many of these requests in progress, or has exceeded its per-minute rate limit. Retry
+        after `Retry-After` seconds.
       headers:
         Retry-After: { $ref: '#/components/headers/RetryAfter' }
         RateLimit: { $ref: '#/components/headers/RateLimit' }
@@ -1903,7 +1925,7 @@ components:
     HeadTooLarge:
       description: >-
         The URL and headers together exceed 16 KB, even if each parameter is valid. Send fewer or shorter values. The
-        connection is closed. Only the reverse proxy sends a problem; without one, the body is empty.
+        connection is closed. Only the reverse proxy sends a problem body; without a proxy, the body is empty.
       content: *problem
       x-problems: [head-too-large]
     Unavailable:
@@ -1935,31 +1957,33 @@ components:
       pattern: '^(?!\.{1,2}$)[^\u0000-\u001F\u007F\uD800-\uDFFF\uFFFD]+$'
       x-pattern-words: must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..
       description: >-
-        Unique id of the object in the whole store, at most 128 characters (512 bytes of UTF-8). An id that another
-        plan uses is rejected with 409 `object-owned`; so is, for an hour, an id that another organisation has
-        removed.
+        The object's ID, unique across the store and at most 128 characters (512 bytes of UTF-8). An ID that another
+        plan uses is rejected with 409 `object-owned`, as is an ID that another organization removed within the past
+        hour.
       example: 12xvxc345ssdsds-508
       x-index: { type: keyword }
     Position:
       type: string
       pattern: '^[A-Za-z0-9._~-]{1,2048}$'
       x-pattern-words: must be 1 to 2048 letters, digits or . _ ~ -
-      description: An opaque position. Store and send it as it is; do not parse or compare it.
+      description: An opaque position. Store and send it as is; do not parse or compare it.
       example: '1511222400000000'
     HeaderText:
       type: string
       maxLength: 4096
       # The percent-encoding of each character from U+0020 on except U+007F to U+009F, as UTF-8.
       pattern: '^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$'
-      x-pattern-words: must have at most 500 characters, with % and those outside of ASCII percent-encoded as UTF-8
-      description: A text of at most 500 characters, as `encodeURIComponent` returns it. Only `%` and what is not ASCII must be encoded.
+      x-pattern-words: must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8
+      description: >-
+        Text of up to 500 characters, encoded as by `encodeURIComponent`. Only `%` and non-ASCII characters must be
+        encoded.
     StatedByClient:
       type: object
-      description: What the client that made the change has said about it. Nobody has checked it.
+      description: What the client said about its change. Planbase does not verify it.
       additionalProperties: false
       properties:
-        onBehalfOf: { type: string, description: The person for whom it was made., example: Joëlle Baker }
-        reason: { type: string, example: The insurer has corrected its price list }
+        onBehalfOf: { type: string, description: The person the change was made for., example: Joëlle Baker }
+        reason: { type: string, example: The insurer corrected its rates }
     EntityTag:
       type: string
       pattern: '^"[A-Za-z0-9._~-]{1,64}"$'
@@ -1972,15 +1996,15 @@ components:
       pattern: '^(?:\*|(?:(?:W/)?"[\x21\x23-\x7e\x80-\xff]*"[ \t]*)?(?:,[ \t]*(?:(?:W/)?"[\x21\x23-\x7e\x80-\xff]*"[ \t]*)?)*)$'
       x-pattern-words: 'must be * or a list of entity tags in double quotes'
       description: >-
-        A comma-separated list of entity tags, or `*`. The forms that compressing proxies give to an `ETag` count as the
-        original: `W/"1"` and `"1-gzip"` as `"1"`.
+        A comma-separated list of entity tags, or `*`. Tags altered by a compressing proxy match the original: `W/"1"`
+        and `"1-gzip"` both match `"1"`.
     Org:
       type: string
       minLength: 1
       maxLength: 255
       pattern: '^[^\u0000-\u001F\u007F\uD800-\uDFFF]+$'
       x-pattern-words: must not contain control characters or unpaired surrogates
-      description: The organisation that owns the plan. Must be the same in all objects of the plan.
+      description: The organization that owns the plan. Must be the same in all objects of the plan.
       example: example.com
       x-index: { type: keyword }
     Amount:
@@ -1992,7 +2016,7 @@ components:
       x-index: { type: double }
     Plan:
       type: object
-      description: A benefit plan.
+      description: A health plan, with its cost sharing, benefits, and rates.
       additionalProperties: false
       required: [planCostShares, linkedPlanServices, _org, objectId, objectType, planType, creationDate]
       x-index: { relation: plan, id: objectId }
@@ -2041,7 +2065,7 @@ components:
           maxLength: 1000
           pattern: '^[^\u0000-\u001F\u007F\uD800-\uDFFF]*$'
           x-pattern-words: must not contain control characters or unpaired surrogates
-          description: Name of the plan. Search its words with `planName`, or sort by `planName.keyword`.
+          description: The plan's marketing name. Search it with `planName`, or sort by `planName.keyword`.
           example: UHC Gold Standard
           x-index: { type: text, fields: { keyword: { type: keyword } } }
         issuer:
@@ -2050,21 +2074,23 @@ components:
           maxLength: 255
           pattern: '^[^\u0000-\u001F\u007F\uD800-\uDFFF]*$'
           x-pattern-words: must not contain control characters or unpaired surrogates
-          description: The insurer.
+          description: The insurance company that issues the plan.
           example: UnitedHealthcare
           x-index: { type: keyword }
         planYear: { type: integer, minimum: 1900, maximum: 2999, example: 2026, x-index: { type: integer } }
-        validFrom: { $ref: '#/components/schemas/Day', description: First day of the plan., x-index: { type: date, format: yyyy-MM-dd } }
-        validTo: { $ref: '#/components/schemas/Day', description: Last day of the plan; absent if open., x-index: { type: date, format: yyyy-MM-dd } }
+        validFrom: { $ref: '#/components/schemas/Day', description: The plan's effective date., x-index: { type: date, format: yyyy-MM-dd } }
+        validTo: { $ref: '#/components/schemas/Day', description: The last day the plan is in effect; absent if it has no end date., x-index: { type: date, format: yyyy-MM-dd } }
         state: { $ref: '#/components/schemas/State' }
-        market: { $ref: '#/components/schemas/Label', description: 'Who can buy the plan: `Individual`, `Small Group` or `Large Group`.', example: Individual }
-        metalLevel: { $ref: '#/components/schemas/Label', description: 'As CMS writes it, such as `Gold` or `Expanded Bronze`.', example: Gold }
+        market: { $ref: '#/components/schemas/Label', description: 'Who can buy the plan: `Individual` for people who buy their own coverage, or `Small Group` or `Large Group` for employers.', example: Individual }
+        metalLevel: { $ref: '#/components/schemas/Label', description: 'The plan category as CMS writes it, such as `Gold` or `Expanded Bronze`. It indicates the share of covered costs that the plan pays on average, from about 60% for Bronze to 90% for Platinum.', example: Gold }
         documents: { $ref: '#/components/schemas/Documents' }
         attributes: { $ref: '#/components/schemas/Attributes' }
         premiums:
           type: array
           maxItems: 500
-          description: What the plan costs a month, and where it is sold. One for each rating area, or several if the prices change during the year.
+          description: >-
+            The plan's monthly rates and where it is sold. One entry per rating area, or several if rates change during
+            the year.
           items: { $ref: '#/components/schemas/Premium' }
         ehbShare:
           type: number
@@ -2081,32 +2107,36 @@ components:
           description: >-
             `children`: a child-only plan, sold only if everyone is under 21. `adults`: never sold to children alone. Absent
             if the plan is sold to both.
-        birthCost: { $ref: '#/components/schemas/Amount', description: 'What a member pays for a birth in the network, as the insurer has filed it.' }
-        diabetesCost: { $ref: '#/components/schemas/Amount', description: The same for a year of care for diabetes. }
-        fractureCost: { $ref: '#/components/schemas/Amount', description: The same for the treatment of a simple fracture. }
+        birthCost: { $ref: '#/components/schemas/Amount', description: 'The member''s in-network cost for having a baby, as the insurer filed it. This is one of the three standard coverage examples in a Summary of Benefits and Coverage (SBC).' }
+        diabetesCost: { $ref: '#/components/schemas/Amount', description: The member's cost in the SBC coverage example for a year of managing type 2 diabetes. }
+        fractureCost: { $ref: '#/components/schemas/Amount', description: The member's cost in the SBC coverage example for a simple fracture. }
         benefits:
           type: array
           maxItems: 1000
-          description: The services that the plan covers or excludes, with prices.
+          description: The services that the plan covers or excludes, with their cost sharing.
           items: { $ref: '#/components/schemas/Benefit' }
           x-index: { relation: benefit }
     Premium:
       type: object
-      description: What a plan costs a month in a rating area, before tax credits.
+      description: >-
+        A plan's monthly rates in one rating area, before tax credits. A rating area is a region of a state within which
+        a plan's rates do not vary by location.
       additionalProperties: false
       required: [ratingArea]
       example: { ratingArea: 11, counties: ['01001', '01051'], prices: { '0': 325.37, '21': 512.4, '25': 514.45 } }
       properties:
-        ratingArea: { type: integer, minimum: 0, maximum: 9999, description: 'Its number in the state; 0 if the prices are the same everywhere.' }
+        ratingArea: { type: integer, minimum: 0, maximum: 9999, description: The rating area's number within the state; 0 if rates are the same everywhere. }
         counties:
           type: array
           maxItems: 400
-          description: The counties of the rating area in which the plan is sold everywhere.
+          description: The counties in the rating area where the plan is sold countywide.
           items: { $ref: '#/components/schemas/County' }
         zipCodes:
           type: object
           maxProperties: 400
-          description: Counties of which only a part belongs to the rating area or has the plan, with the ZIP codes of that part or how they begin.
+          description: >-
+            Counties that are only partly in the rating area or the plan's service area, with the ZIP codes or ZIP code
+            prefixes of that part.
           example: { '31025': ['68048', '683'] }
           propertyNames: { $ref: '#/components/schemas/County' }
           additionalProperties:
@@ -2114,16 +2144,16 @@ components:
             minItems: 1
             maxItems: 1000
             items: { type: string, minLength: 1, maxLength: 5, pattern: '^[0-9]{1,5}$', x-pattern-words: must be one to five digits }
-        validFrom: { $ref: '#/components/schemas/Day', description: First day of the prices; absent if they hold as long as the plan. }
-        validTo: { $ref: '#/components/schemas/Day', description: Last day of the prices. }
-        prices: { $ref: '#/components/schemas/AgePrices', description: What one person pays a month. }
-        tobaccoPrices: { $ref: '#/components/schemas/AgePrices', description: 'What one person pays who uses tobacco, if that differs.' }
+        validFrom: { $ref: '#/components/schemas/Day', description: The first day these rates apply; absent if they apply for as long as the plan does. }
+        validTo: { $ref: '#/components/schemas/Day', description: The last day these rates apply. }
+        prices: { $ref: '#/components/schemas/AgePrices', description: The monthly rate for one person. }
+        tobaccoPrices: { $ref: '#/components/schemas/AgePrices', description: 'The monthly rate for one person who uses tobacco, if it differs.' }
         unknownAges: { $ref: '#/components/schemas/AgeBands', description: 'Ages whose rate is unknown. They are not quoted, rather than quoted at a younger age''s rate.' }
         unknownTobaccoAges: { $ref: '#/components/schemas/AgeBands', description: The same for tobacco rates. }
-        lastAge: { type: integer, minimum: 0, maximum: 99, description: 'The oldest age at which people can buy the plan, if there is one.' }
+        lastAge: { type: integer, minimum: 0, maximum: 99, description: 'The oldest age at which a person can buy the plan, if there is a limit.' }
         familyPrices:
           type: object
-          description: What a whole family pays a month, if the plan has no prices by age.
+          description: Monthly rates by family tier, for a plan that is not rated by age. Each covers the whole family.
           additionalProperties: false
           example: { adult: 28.5, couple: 57 }
           properties:
@@ -2135,11 +2165,13 @@ components:
             coupleAndOneChild: { $ref: '#/components/schemas/MonthlyPrice' }
             coupleAndTwoChildren: { $ref: '#/components/schemas/MonthlyPrice' }
             coupleAndThreeOrMoreChildren: { $ref: '#/components/schemas/MonthlyPrice' }
-    County: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits, description: FIPS code of a county. }
+    County: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits, description: A county's five-digit FIPS code. }
     AgePrices:
       type: object
       maxProperties: 51
-      description: Prices by the age from which they hold, until the next one. People up to 14 pay the same, and so do those from 64 on.
+      description: >-
+        Monthly rates by age. Each rate applies from its age up to the next age listed. Ages 0 to 14 share one rate, as
+        do ages 64 and older.
       example: { '0': 325.37, '21': 512.4, '25': 514.45 }
       propertyNames: { type: string, minLength: 1, maxLength: 2, pattern: '^(0|1[5-9]|[2-5][0-9]|6[0-4])$', x-pattern-words: must be 0 or an age from 15 to 64 }
       additionalProperties: { $ref: '#/components/schemas/MonthlyPrice' }
@@ -2149,7 +2181,7 @@ components:
       description: Single ages, where 0 stands for everyone up to 14, and 64 for everyone 64 or older.
       example: [40]
       items: { type: integer, minimum: 0, maximum: 64 }
-    MonthlyPrice: { type: number, format: double, minimum: 0, maximum: 100000, description: Dollars a month. }
+    MonthlyPrice: { type: number, format: double, minimum: 0, maximum: 100000, description: Dollars per month. }
     PlanService:
       type: object
       description: A service that the plan covers, with what the member pays for it.
@@ -2182,12 +2214,14 @@ components:
           maxLength: 1000
           pattern: '^[^\u0000-\u001F\u007F\uD800-\uDFFF]*$'
           x-pattern-words: must not contain control characters or unpaired surrogates
-          description: Display name. Search its words with `name`, or sort by `name.keyword`.
+          description: Display name. Search it with `name`, or sort by `name.keyword`.
           example: Yearly physical
           x-index: { type: text, fields: { keyword: { type: keyword } } }
     MemberCostShare:
       type: object
-      description: What the member pays.
+      description: >-
+        Cost sharing: what the member pays for care, apart from the premium. The `deductible` is what the member pays
+        each year before the plan starts to pay, and the `copay` is a fixed amount per service.
       additionalProperties: false
       required: [deductible, _org, copay, objectId, objectType]
       x-index: { id: objectId }
@@ -2197,25 +2231,25 @@ components:
         _org: { $ref: '#/components/schemas/Org' }
         objectId: { $ref: '#/components/schemas/ObjectId' }
         objectType: { type: string, const: membercostshare, x-index: { type: keyword } }
-        familyDeductible: { $ref: '#/components/schemas/Amount', description: Deductible of a family. }
-        drugDeductible: { $ref: '#/components/schemas/Amount', description: 'Separate deductible for drugs: benefits whose `code` has the word `drugs`. If absent, `deductible` includes drugs.' }
+        familyDeductible: { $ref: '#/components/schemas/Amount', description: The deductible for the whole family. }
+        drugDeductible: { $ref: '#/components/schemas/Amount', description: 'A separate deductible for prescription drugs, which are the benefits whose `code` contains the word `drugs`. If absent, `deductible` includes drugs.' }
         familyDrugDeductible: { $ref: '#/components/schemas/Amount' }
-        outOfPocketLimit: { $ref: '#/components/schemas/Amount', description: The most that a member pays in a year. }
+        outOfPocketLimit: { $ref: '#/components/schemas/Amount', description: 'The out-of-pocket maximum: the most a member pays for covered care in a year, not counting premiums. After that, the plan pays 100%.' }
         familyOutOfPocketLimit: { $ref: '#/components/schemas/Amount' }
-        familyDeductiblePerPerson: { $ref: '#/components/schemas/Amount', description: 'The deductible of each person in a family, if it differs from `deductible`. Equals `familyDeductible` if the family must meet that first.' }
+        familyDeductiblePerPerson: { $ref: '#/components/schemas/Amount', description: 'The deductible for each person in a family (the embedded deductible), if it differs from `deductible`. Equals `familyDeductible` if the family must meet that first (an aggregate deductible).' }
         familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/Amount', description: The same for `drugDeductible`. }
         familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/Amount', description: The same for `outOfPocketLimit`. }
         otherTiers:
           type: array
           maxItems: 10
-          description: The same amounts outside the first network tier.
+          description: The same amounts for other network tiers, such as out of network.
           items: { $ref: '#/components/schemas/PlanTier' }
     State:
       type: string
       pattern: '^[A-Z]{2}$'
       maxLength: 2
       x-pattern-words: must be two capital letters
-      description: US state or territory (USPS).
+      description: The two-letter postal code of a US state or territory.
       example: TX
       x-index: { type: keyword }
     Label:
@@ -2229,23 +2263,27 @@ components:
       type: string
       minLength: 1
       maxLength: 64
-      description: '`in-network-2`, `out-of-network`, `combined` (in and out of network together), or a name of your own.'
+      description: >-
+        A network tier, which is a group of providers with its own cost sharing: `in-network-2`, `out-of-network`,
+        `combined` (in and out of network together), or a name of your own.
       example: out-of-network
     Documents:
       type: object
       maxProperties: 20
-      description: Addresses of documents by kind, such as `sbc` (summary of benefits and coverage), `brochure`, `formulary` and `providerDirectory`.
+      description: >-
+        Document URLs by kind, such as `sbc` (Summary of Benefits and Coverage), `brochure`, `formulary` (drug list),
+        and `providerDirectory`.
       example: { sbc: 'https://www.example.com/sbc.pdf' }
       propertyNames: { type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z][A-Za-z0-9_-]*$', x-pattern-words: 'must start with a letter and contain only letters, digits, _ and -' }
       additionalProperties:
         type: string
         maxLength: 2048
         pattern: '^https?://[^\u0000-\u0020\u007F\uD800-\uDFFF]+$'
-        x-pattern-words: must be an address that begins with http:// or https://
+        x-pattern-words: must be a URL that starts with http:// or https://
     Attributes:
       type: object
       maxProperties: 100
-      description: Your own properties of the plan.
+      description: Custom properties of the plan.
       example: { hsaEligible: 'Yes' }
       propertyNames: { type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z][A-Za-z0-9_-]*$', x-pattern-words: 'must start with a letter and contain only letters, digits, _ and -' }
       additionalProperties:
@@ -2268,7 +2306,9 @@ components:
         familyOutOfPocketLimit: { $ref: '#/components/schemas/Amount' }
     Benefit:
       type: object
-      description: A service that the plan covers or excludes. Its price applies to the first network tier; `otherTiers` has the others.
+      description: >-
+        A service that the plan covers or excludes. Its cost sharing applies to the first network tier; see `otherTiers`
+        for the rest.
       additionalProperties: false
       required: [_org, objectId, objectType, name, covered]
       x-index: { id: objectId }
@@ -2280,8 +2320,8 @@ components:
           type: string
           maxLength: 64
           pattern: '^[a-z0-9][a-z0-9-]*$'
-          x-pattern-words: must be small letters, digits and hyphens
-          description: The same for this service in every plan.
+          x-pattern-words: must contain only lowercase letters, digits, and hyphens
+          description: Identifies the service. The code is the same in every plan.
           example: primary-care
           x-index: { type: keyword }
         name:
@@ -2294,7 +2334,7 @@ components:
           example: Primary Care Visit to Treat an Injury or Illness
           x-index: { type: text, fields: { keyword: { type: keyword } } }
         covered: { type: boolean, x-index: { type: boolean } }
-        copay: { $ref: '#/components/schemas/Amount', description: 'Fixed amount that the member pays. 0 only if the service is free, at least after the deductible.' }
+        copay: { $ref: '#/components/schemas/Amount', description: 'The fixed amount that the member pays. 0 only if there is no charge, or no charge after the deductible.' }
         coinsurance: { $ref: '#/components/schemas/Coinsurance' }
         per: { $ref: '#/components/schemas/Per' }
         deductibleApplies: { $ref: '#/components/schemas/DeductibleApplies' }
@@ -2305,7 +2345,7 @@ components:
           items: { $ref: '#/components/schemas/BenefitTier' }
         limit:
           type: object
-          description: How much of the service is covered.
+          description: A quantity limit on coverage, such as 30 visits per year.
           additionalProperties: false
           required: [quantity, unit, period]
           example: { quantity: 30, unit: visit, period: year }
@@ -2313,11 +2353,11 @@ components:
             quantity: { type: number, format: double, minimum: 0 }
             unit: { type: string, minLength: 1, maxLength: 64 }
             period: { type: string, minLength: 1, maxLength: 64 }
-        freeVisits: { type: integer, minimum: 1, maximum: 1000, description: A member's first visits of the year that are at no charge. }
-        copayVisits: { type: integer, minimum: 1, maximum: 1000, description: 'The visits after those that cost only the copay, before deductible and coinsurance begin.' }
-        maxCopayDays: { type: integer, minimum: 1, maximum: 1000, description: The most days of one stay for which a copay per day is charged. }
-        maxCoinsurance: { type: number, format: double, minimum: 0, maximum: 1000000, description: 'The most coinsurance for one service or prescription, in dollars.' }
-        isExcludedFromOutOfPocketLimit: { type: boolean, description: Whether what a member pays in network does not count toward the out-of-pocket maximum. }
+        freeVisits: { type: integer, minimum: 1, maximum: 1000, description: How many of a member's first visits each year are at no charge. }
+        copayVisits: { type: integer, minimum: 1, maximum: 1000, description: 'How many visits after `freeVisits` cost only the copay, before the deductible and coinsurance apply.' }
+        maxCopayDays: { type: integer, minimum: 1, maximum: 1000, description: The maximum number of days per stay for which a daily copay is charged. }
+        maxCoinsurance: { type: number, format: double, minimum: 0, maximum: 1000000, description: 'The maximum coinsurance per service or prescription, in dollars.' }
+        isExcludedFromOutOfPocketLimit: { type: boolean, description: True if what the member pays in network does not count toward the out-of-pocket maximum. }
         exclusions: { type: string, maxLength: 20000 }
         notes: { type: string, maxLength: 20000 }
     BenefitTier:
@@ -2336,18 +2376,21 @@ components:
       format: double
       minimum: 0
       maximum: 1
-      description: Share of the price that the member pays; 0.25 is 25 %.
+      description: >-
+        The member's share of the allowed amount, which is the price that the plan has agreed to for a service. 0.25
+        means 25%.
       example: 0.25
       x-index: { type: double }
-    Per: { type: string, enum: [visit, day, stay, prescription], description: What one copay is for. Absent if the source does not say. }
+    Per: { type: string, enum: [visit, day, stay, prescription], description: The unit that the copay is charged for. Absent if the source does not say. }
     DeductibleApplies:
       type: string
       enum: ['no', first, also]
       description: >-
-        `no`: the deductible does not apply. `first`: the member pays the full price until the deductible is met, then this
-        price. `also`: the member pays the copay, and the rest of the price counts towards the deductible.
+        `no`: the deductible does not apply. `first`: the member pays the full cost until the deductible is met, and
+        then the copay or coinsurance. `also`: the member pays the copay, and the rest of the cost counts toward the
+        deductible.
       x-index: { type: keyword }
-    PriceText: { type: string, minLength: 1, maxLength: 1000, description: 'The price as the source writes it, word for word.' }
+    PriceText: { type: string, minLength: 1, maxLength: 1000, description: The cost sharing exactly as the source words it. }
     CalendarDate:
       type: string
       minLength: 10
@@ -2387,7 +2430,7 @@ components:
       example: { objectId: 12xvxc345ssdsds-508, planType: outOfNetwork }
     MergePatch:
       type: object
-      description: JSON Merge Patch (RFC 7396). Null removes a property. A list replaces the whole one.
+      description: JSON Merge Patch (RFC 7396). Null removes a property. A list replaces the entire stored list.
       additionalProperties: true
       example: { planType: outOfNetwork }
       # Only the types, which clients need. Whether the result is a valid plan, `Plan` decides.
@@ -2444,7 +2487,7 @@ components:
       type: string
       maxLength: 4096
       pattern: '^(?:/(?:[^~/]|~[01])*)*$'
-      x-pattern-words: must be a JSON pointer, empty or beginning with / (RFC 6901)
+      x-pattern-words: must be a JSON Pointer (RFC 6901), which is empty or starts with /
       description: JSON Pointer (RFC 6901).
       example: /planType
     ImportLine:
@@ -2488,8 +2531,7 @@ components:
       properties:
         token:
           $ref: '#/components/schemas/Position'
-          description: >-
-            The `Change-Token` of the import: it covers every line that was written, or was `unchanged`.
+          description: The import's `Change-Token`. It covers every line that was written or `unchanged`.
     ExportLine:
       description: A line of an export.
       anyOf:
@@ -2498,7 +2540,7 @@ components:
         - $ref: '#/components/schemas/ExportMark'
     PlanAtRevision:
       type: object
-      description: A plan and its revision. Exports have it only with `hasRevisions=true`.
+      description: A plan and its revision. Exports use this form only with `hasRevisions=true`.
       additionalProperties: false
       required: [revision, plan]
       properties:
@@ -2565,7 +2607,7 @@ components:
         traceId:
           type: string
           pattern: '^[0-9a-f]{32}$'
-          description: The trace id (W3C Trace Context) of the request that wrote the latest revision.
+          description: The trace ID (W3C Trace Context) of the request that wrote the latest revision.
     Timeline:
       type: object
       description: >-
@@ -2583,7 +2625,7 @@ components:
       format: int64
       minimum: 1
       maximum: 9007199254740991
-      description: Increases with every write of an organisation. Do not compare revisions of different organisations.
+      description: Increases with every write in an organization. Do not compare revisions across organizations.
       example: 1511222400000000
     MarketDeclaration:
       type: object
@@ -2593,7 +2635,9 @@ components:
       properties:
         benchmarkPlans:
           type: array
-          description: All individual silver and dental plans on the exchange, grouped by the counties in which they are sold.
+          description: >-
+            All individual silver and dental plans on the exchange, grouped by the counties where they are sold. The
+            benchmark premium for the tax credit is calculated from these.
           maxItems: 5000
           items:
             type: object
@@ -2601,11 +2645,11 @@ components:
             required: [kind, objectIds]
             properties:
               kind: { type: string, enum: [silver, dental] }
-              counties: { type: array, minItems: 1, maxItems: 400, items: { $ref: '#/components/schemas/County' }, description: Absent for every county of the state. }
+              counties: { type: array, minItems: 1, maxItems: 400, items: { $ref: '#/components/schemas/County' }, description: Omit for all counties in the state. }
               objectIds: { type: array, minItems: 1, maxItems: 5000, items: { $ref: '#/components/schemas/ObjectId' } }
         zipCodes:
           type: array
-          description: The counties of each ZIP code.
+          description: The counties that each ZIP code is in.
           maxItems: 5000
           items:
             type: object
@@ -2616,7 +2660,9 @@ components:
               counties: { type: array, minItems: 1, maxItems: 400, items: { $ref: '#/components/schemas/County' } }
         crosswalk:
           type: array
-          description: The successors of the previous year's plans, by HIOS plan id without the variant.
+          description: >-
+            The plans that the previous year's plans renew into, by HIOS plan ID (the 14-character federal ID, without
+            the variant).
           maxItems: 20000
           items:
             type: object
@@ -2625,9 +2671,9 @@ components:
             properties:
               from: { type: string, minLength: 1, maxLength: 64 }
               to: { type: string, minLength: 1, maxLength: 64, description: Absent if the plan has no successor. }
-              reason: { type: integer, minimum: 0, maximum: 99, description: '`ReasonForCrosswalk` of the Plan ID Crosswalk.' }
-              counties: { type: array, minItems: 1, maxItems: 400, items: { $ref: '#/components/schemas/County' }, description: Absent for every county of the state. }
-              zipCodes: { type: array, minItems: 1, maxItems: 1000, items: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits }, description: Absent for whole counties. }
+              reason: { type: integer, minimum: 0, maximum: 99, description: The `ReasonForCrosswalk` code from the CMS Plan ID Crosswalk. }
+              counties: { type: array, minItems: 1, maxItems: 400, items: { $ref: '#/components/schemas/County' }, description: Omit for all counties in the state. }
+              zipCodes: { type: array, minItems: 1, maxItems: 1000, items: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits }, description: Omit for entire counties. }
     QuoteRequest:
       type: object
       description: A household and where it lives. Send `county`, `zipCode` or both.
@@ -2635,16 +2681,16 @@ components:
       required: [people]
       properties:
         planYear: { type: integer, minimum: 1900, maximum: 2999, description: 'Defaults to the year of `effectiveDate`, or else to the newest year with plans in the county.' }
-        effectiveDate: { $ref: '#/components/schemas/Day', description: 'The first day of coverage. Without it, each plan''s first rates of the year apply.' }
+        effectiveDate: { $ref: '#/components/schemas/Day', description: 'The first day of coverage. Without it, each plan''s earliest rates for the year apply.' }
         county: { $ref: '#/components/schemas/County' }
         zipCode: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits }
         org: { $ref: '#/components/schemas/Org', description: Whose plans to quote. Defaults to your own organization. }
-        income: { type: number, format: double, minimum: 0, maximum: 100000000, description: 'The household''s expected modified adjusted gross income for the year, in dollars. Without it, no credit is calculated.' }
+        income: { type: number, format: double, minimum: 0, maximum: 100000000, description: 'The household''s expected modified adjusted gross income (MAGI) for the year, in dollars. Without it, no credit is calculated.' }
         householdSize: { type: integer, minimum: 1, maximum: 50, description: 'Everyone on the tax return, including people who are not listed. Defaults to the number of `people`.' }
         people: { type: array, minItems: 1, maxItems: 20, items: { $ref: '#/components/schemas/QuotePerson' } }
         benchmark: { $ref: '#/components/schemas/MonthlyPrice', description: 'The monthly benchmark premium, if you know it. Requires `income`.' }
         credit: { $ref: '#/components/schemas/MonthlyPrice', description: 'The monthly tax credit, if you know it. Add `income` to get cost-sharing reductions, too.' }
-        hasCatastrophicExemption: { type: boolean, description: Includes catastrophic plans even if someone is 30 or older. }
+        hasCatastrophicExemption: { type: boolean, description: 'Whether the household has a hardship or affordability exemption. If so, the quote includes catastrophic plans even if someone is 30 or older.' }
         coverage: { type: string, enum: [medical, dental], description: Defaults to `medical`. }
         market: { type: string, enum: [individual, small-group], description: Defaults to `individual`. }
         exchange: { type: string, enum: ['on', 'off', any], description: 'Defaults to `on`. With `any`, a plan that is sold both ways appears in its on-exchange variant.' }
@@ -2656,7 +2702,7 @@ components:
             metalLevel: { type: array, maxItems: 10, items: { $ref: '#/components/schemas/Words' }, description: Bronze includes Expanded Bronze. }
             planType: { type: array, maxItems: 10, items: { $ref: '#/components/schemas/Words' } }
             issuer: { type: array, maxItems: 50, items: { $ref: '#/components/schemas/Words' } }
-            objectId: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/ObjectId' }, description: The id of any variant selects the plan. }
+            objectId: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/ObjectId' }, description: The ID of any variant selects the plan. }
             deductibleMax: { $ref: '#/components/schemas/Dollars' }
             netPremiumMax: { $ref: '#/components/schemas/Dollars' }
             isHsaEligible: { type: boolean }
@@ -2669,21 +2715,21 @@ components:
           enum: [netPremium, premium, yearlyCost, worstCase, deductible, outOfPocketLimit]
           description: Lowest first, with unknown amounts last. Defaults to `netPremium`.
         offset: { type: integer, minimum: 0, maximum: 100000, description: How many items to skip. }
-        limit: { type: integer, minimum: 0, maximum: 200, description: The most items to return. Defaults to 20. }
+        limit: { type: integer, minimum: 0, maximum: 200, description: Maximum number of items to return. Defaults to 20. }
         include: { type: array, maxItems: 2, items: { type: string, enum: [facets, careYears] }, description: '`careYears` also adds `defaultPrices`.' }
     QuotePerson:
       type: object
       additionalProperties: false
       required: [age]
       properties:
-        age: { type: integer, minimum: 0, maximum: 120, description: On the first day of coverage. }
+        age: { type: integer, minimum: 0, maximum: 120, description: Age on the first day of coverage. }
         usesTobacco: { type: boolean }
         isTribalMember: { type: boolean, description: A member of a federally recognized tribe or an Alaska Native corporation shareholder. }
         relationship:
           type: string
           enum: [self, spouse, dependent]
           description: Matters for plans priced by family tier. By default, the two oldest people 21 or older are a couple, and others under 26 are dependents.
-        program: { $ref: '#/components/schemas/Program', description: Overrides the guess from age and income. Use `none` to quote this person in any case. }
+        program: { $ref: '#/components/schemas/Program', description: Overrides the estimate based on age and income. Use `none` to quote this person regardless. }
         careYear: { $ref: '#/components/schemas/CareYearName' }
         care: { type: array, maxItems: 100, items: { $ref: '#/components/schemas/Care' }, description: 'Expected care, in addition to `careYear`. At most 100 entries for all people together.' }
     Program:
@@ -2693,21 +2739,21 @@ components:
     CareYearName:
       type: string
       enum: [low, medium, high, diabetes, birth]
-      description: 'A named year of care. `"include": ["careYears"]` shows what each contains.'
+      description: 'A preset year of care. `"include": ["careYears"]` shows what each one contains.'
     Care:
       type: object
       additionalProperties: false
       required: [service]
       properties:
         service: { $ref: '#/components/schemas/ServiceCode' }
-        count: { type: integer, minimum: 0, maximum: 1000, description: 'Visits, stays or prescriptions in the year. Defaults to 1.' }
-        days: { type: integer, minimum: 1, maximum: 366, description: 'The length of each stay, for copays per day. Defaults to 1.' }
+        count: { type: integer, minimum: 0, maximum: 1000, description: 'Visits, stays, or prescriptions in the year. Defaults to 1.' }
+        days: { type: integer, minimum: 1, maximum: 366, description: 'The length of each stay, for daily copays. Defaults to 1.' }
         price: { type: number, format: double, minimum: 0, maximum: 10000000, description: 'The allowed amount for one visit, whole stay or prescription. Required unless the service has a default price.' }
     ServiceCode:
       type: string
       maxLength: 64
       pattern: '^[a-z0-9][a-z0-9-]*$'
-      x-pattern-words: must be small letters, digits and hyphens
+      x-pattern-words: must contain only lowercase letters, digits, and hyphens
       description: The `code` of a benefit.
       example: primary-care
     Dollars: { type: number, format: double, minimum: 0 }
@@ -2731,7 +2777,7 @@ components:
         subsidy: { $ref: '#/components/schemas/Subsidy' }
         people:
           type: array
-          description: In the order of the request.
+          description: In the same order as in the request.
           items:
             type: object
             additionalProperties: false
@@ -2758,7 +2804,7 @@ components:
         leftOutTotal: { type: integer, format: int32 }
         facets:
           type: object
-          description: Plans by value. Each count ignores the filter on its own property.
+          description: Plan counts by value. Each count ignores the filter on its own property.
           additionalProperties: false
           required: [metalLevel, planType, issuer, features]
           properties:
@@ -2768,7 +2814,7 @@ components:
             features: { $ref: '#/components/schemas/FacetValues', description: 'The yes-or-no filters, such as `isHsaEligible`.' }
         careYears:
           type: array
-          description: The named years of care. Edit a list and send it as a person's `care`.
+          description: The preset years of care. You can edit a list and send it as a person's `care`.
           items:
             type: object
             additionalProperties: false
@@ -2791,7 +2837,9 @@ components:
         disclaimer: { type: string }
     Subsidy:
       type: object
-      description: The premium tax credit. Only for individual medical plans, and only if the request has `income` or `credit`.
+      description: >-
+        The premium tax credit, a federal subsidy that lowers the monthly premium. Only for individual medical plans,
+        and only if the request has `income` or `credit`.
       additionalProperties: false
       required: [status, detail, silverVariant, silverVariantLabel, steps]
       properties:
@@ -2803,18 +2851,18 @@ components:
           type: string
           enum: [undeclared-market, missing-plan, no-silver-plan, no-dental-plan, needs-zip-code, unknown-rate, unknown-ehb-share, unknown-child-dental]
           description: Why the status is `no-benchmark`.
-        detail: { type: string, description: 'The result, in words for the shopper.' }
+        detail: { type: string, description: 'The result, worded for the shopper.' }
         credit: { $ref: '#/components/schemas/Dollars', description: The monthly credit. Absent if it is unknown. }
         benchmark: { $ref: '#/components/schemas/Dollars', description: The monthly premium for essential health benefits in the second-lowest-cost silver plan. }
         benchmarkPlan: { type: string, description: The `objectId` of that plan. }
         silverPlanCount: { type: integer, format: int32, description: How many silver plans the benchmark was chosen from. }
         issuerCount: { type: integer, format: int32, description: How many insurers offer them. }
         povertyLine: { $ref: '#/components/schemas/Dollars' }
-        povertyPercent: { type: integer, format: int32, description: 'Income as a percentage of the poverty line, without decimals.' }
-        applicablePercentage: { type: number, format: double, example: 6.6, description: The percentage of its income that the household is expected to pay. }
+        povertyPercent: { type: integer, format: int32, description: Income as a whole-number percentage of the federal poverty level. }
+        applicablePercentage: { type: number, format: double, example: 6.6, description: The percentage of income that the household is expected to pay for the benchmark plan. }
         yearlyContribution: { $ref: '#/components/schemas/Dollars' }
         monthlyContribution: { $ref: '#/components/schemas/Dollars' }
-        silverVariant: { type: string, example: '06', description: The variant of silver plans that the household gets. }
+        silverVariant: { type: string, example: '06', description: 'The silver plan variant that the household qualifies for. Variants `02` to `06` have cost-sharing reductions, such as a lower deductible.' }
         silverVariantLabel: { type: string, example: Silver 94 }
         steps:
           type: array
@@ -2828,11 +2876,11 @@ components:
               source: { type: string }
     QuoteItem:
       type: object
-      description: A plan for this household. Whatever is unknown is absent, never 0.
+      description: A plan for this household. Unknown values are omitted, never reported as 0.
       additionalProperties: false
       required: [objectId, planType, premium, credit, netPremium, isStandardized, hasAdultDental]
       properties:
-        objectId: { type: string, description: The variant that this household gets. }
+        objectId: { type: string, description: The ID of the variant that this household qualifies for. }
         planName: { type: string }
         issuer: { type: string }
         metalLevel: { type: string }
@@ -2840,7 +2888,7 @@ components:
         variant: { type: string, example: '06' }
         variantLabel: { type: string, example: Silver 94 }
         premium: { $ref: '#/components/schemas/Dollars', description: The monthly premium before the credit. }
-        credit: { $ref: '#/components/schemas/Dollars', description: The part of the monthly credit that this plan gets. }
+        credit: { $ref: '#/components/schemas/Dollars', description: The part of the monthly credit that applies to this plan. }
         netPremium: { $ref: '#/components/schemas/Dollars', description: The monthly premium after the credit. }
         careCost: { $ref: '#/components/schemas/Dollars', description: What the household pays for the care in the request. }
         careCostParts:
@@ -2854,21 +2902,23 @@ components:
             notCovered: { $ref: '#/components/schemas/Dollars' }
         yearlyCost: { $ref: '#/components/schemas/Dollars', description: 12 net premiums plus the cost of care. }
         worstCase: { $ref: '#/components/schemas/Dollars', description: 12 net premiums plus the out-of-pocket maximum. Care that does not count toward that maximum is extra. }
-        deductible: { $ref: '#/components/schemas/Dollars', description: 'The individual deductible for one person, or the family deductible for more.' }
-        deductiblePerPerson: { $ref: '#/components/schemas/Dollars', description: The deductible of each member of a family. }
+        deductible: { $ref: '#/components/schemas/Dollars', description: 'The individual deductible for one person, or the family deductible for two or more.' }
+        deductiblePerPerson: { $ref: '#/components/schemas/Dollars', description: The deductible for each family member. }
         drugDeductible: { $ref: '#/components/schemas/Dollars', description: 'The separate deductible for drugs, if there is one.' }
         drugDeductiblePerPerson: { $ref: '#/components/schemas/Dollars' }
-        outOfPocketLimit: { $ref: '#/components/schemas/Dollars', description: 'The out-of-pocket maximum for one person, or the family maximum for more.' }
+        outOfPocketLimit: { $ref: '#/components/schemas/Dollars', description: 'The individual out-of-pocket maximum for one person, or the family maximum for two or more.' }
         outOfPocketLimitPerPerson: { $ref: '#/components/schemas/Dollars' }
         isHsaEligible: { type: boolean }
-        isStandardized: { type: boolean, description: Whether the plan follows a standardized design of CMS. }
+        isStandardized: { type: boolean, description: 'Whether this is a standardized plan, whose cost sharing is set by CMS.' }
         needsReferral: { type: boolean, description: Whether seeing a specialist requires a referral. }
-        hasChildDental: { type: boolean, description: 'Whether checkups, basic and major dental care for children are all covered.' }
+        hasChildDental: { type: boolean, description: 'Whether the plan covers checkups, basic dental care, and major dental care for children.' }
         hasAdultDental: { type: boolean, description: The same for adults. }
         documents: { $ref: '#/components/schemas/Documents' }
         services:
           type: array
-          description: In-network cost sharing for the requested `services`, with the properties of a `Benefit`. Without `covered`, the plan does not list the service.
+          description: >-
+            In-network cost sharing for the requested `services`, with the properties of a `Benefit`. If `covered` is
+            absent, the plan does not list the service.
           items:
             type: object
             additionalProperties: false
@@ -2905,20 +2955,21 @@ components:
           maxItems: 100
           items: { $ref: '#/components/schemas/PlanSummary' }
         cursor: { $ref: '#/components/schemas/NextCursor' }
-        total: { type: integer, format: int64, minimum: 0, description: The number of all matching plans. Only with `include=total`. }
+        total: { type: integer, format: int64, minimum: 0, description: The total number of matching plans. Only with `include=total`. }
         unmatched:
           type: array
           description: >-
-            Only if no plan matches: the parameters that match none even alone. If it is empty, each matches some plans, but
-            no plan matches all. `org` means that the organisation has no plans.
+            Present only if no plan matches. Lists the parameters that match no plans even on their own. If it is empty,
+            each parameter matches some plans, but no plan matches them all. `org` means that the organization has no
+            plans.
           maxItems: 50
           items: { type: string }
           example: [service]
         needsZipCode:
           type: boolean
           description: >-
-            True on the first page of a `county` without `zipCode` if some plans are sold only in a part of it, or at other
-            prices there.
+            True on the first page if you sent `county` without `zipCode`, and some plans are sold in only part of the
+            county or have rates that vary within it.
         facets:
           type: object
           description: The most frequent values by field. Only with `facets`.
@@ -2932,7 +2983,7 @@ components:
             planType: { $ref: '#/components/schemas/FacetValues' }
     NextCursor:
       type: string
-      description: The `cursor` of the next page, for the otherwise unchanged request. Absent on the last page.
+      description: The `cursor` for the next page. Send it with the same request. Absent on the last page.
     FacetValues:
       type: array
       maxItems: 50
@@ -2961,7 +3012,7 @@ components:
         county: { $ref: '#/components/schemas/County' }
         name: { type: string }
         state: { type: string }
-        city: { type: string, description: 'The city that matched, or that of the ZIP code.' }
+        city: { type: string, description: 'The city that matched, or the ZIP code''s city.' }
         zipCode: { type: string, description: 'Present if the text matched as a ZIP code, not as a FIPS code.' }
         planYears:
           type: array
@@ -2985,7 +3036,9 @@ components:
           example: [inNetwork]
         services:
           type: array
-          description: Only with `include=meant`. List the plans that cover one by its code in `service`, or without a code by `serviceName`.
+          description: >-
+            Only with `include=meant`. To list the plans that cover a service, pass its code as `service`, or its name
+            as `serviceName` if it has no code.
           maxItems: 20
           items:
             type: object
@@ -2996,7 +3049,7 @@ components:
               name: { type: string, example: Primary care visit }
         planNames:
           type: array
-          description: Only with `include=meant`. Names of plans that `q` finds by their name, insurer or id.
+          description: Only with `include=meant`. Names of plans that `q` finds by their name, insurer or ID.
           maxItems: 20
           items: { type: string, example: UHC Gold Standard }
     PlanSummary:
@@ -3022,19 +3075,22 @@ components:
         serviceCopay:
           $ref: '#/components/schemas/Amount'
           description: >-
-            The copay of the selected service. Only if the list is sorted by it, and the service has one. The next two say
-            what else the member pays.
+            The copay for the selected service. Only if the list is sorted by it and the service has one. `coinsurance`
+            and `deductibleApplies` show what else the member pays.
         coinsurance:
           $ref: '#/components/schemas/Coinsurance'
-          description: The share of the price that the member pays for this service, in addition to a copay. Only with this sort.
+          description: >-
+            The member's share of the cost of this service, in addition to any copay. Only when sorted by
+            `serviceCopay`.
         deductibleApplies:
           $ref: '#/components/schemas/DeductibleApplies'
           description: >-
-            Whether the member pays the deductible before this price. Absent if the source does not say. Only with this sort.
-        premium: { $ref: '#/components/schemas/Amount', description: 'What the people of `age` and `tobaccoAge` pay a month, before tax credits.' }
-        yearWithoutCare: { $ref: '#/components/schemas/Amount', description: 'Twelve premiums. Like the next two, only with `age`.' }
-        yearWithDiabetes: { $ref: '#/components/schemas/Amount', description: 'Twelve premiums, and the `diabetesCost` of one person.' }
-        yearAtMost: { $ref: '#/components/schemas/Amount', description: 'Twelve premiums, and the most that the member or the family pays for care in the network.' }
+            Whether the member must meet the deductible first. Absent if the source does not say. Only when sorted by
+            `serviceCopay`.
+        premium: { $ref: '#/components/schemas/Amount', description: 'The monthly premium for the people in `age` and `tobaccoAge`, before tax credits.' }
+        yearWithoutCare: { $ref: '#/components/schemas/Amount', description: '12 monthly premiums. Like `yearWithDiabetes` and `yearAtMost`, present only with `age`.' }
+        yearWithDiabetes: { $ref: '#/components/schemas/Amount', description: 12 monthly premiums plus one person's `diabetesCost`. }
+        yearAtMost: { $ref: '#/components/schemas/Amount', description: 'The worst case, which is 12 monthly premiums plus the individual or family in-network out-of-pocket maximum.' }
         plan: { $ref: '#/components/schemas/Plan', description: Only with `include=plan`. }
         highlights:
           type: array
@@ -3090,7 +3146,7 @@ components:
           type: array
           maxItems: 1000
           items: { $ref: '#/components/schemas/ValueChange' }
-        isComplete: { type: boolean, description: Whether `changes` lists all changes. It has at most 1 000. }
+        isComplete: { type: boolean, description: 'Whether `changes` is complete. It holds at most 1,000 changes.' }
     PlanState:
       type: object
       description: What was compared.
@@ -3109,23 +3165,23 @@ components:
         path:
           type: string
           description: >-
-            Like a JSON Pointer, but items of a list have a name instead of an index: the `code` of a benefit, the
-            `objectId` of a service, the `tier` of a price. Between two plans, the name of a service, and of a benefit
-            without a code.
+            Like a JSON Pointer, except that list items are identified by name instead of index: a benefit by its
+            `code`, a service by its `objectId`, and a network tier by its `tier`. When two plans are compared, services
+            and benefits without a code are identified by their `name`.
         from: { description: The earlier value. }
         to: { description: The later value. }
     RevisionOperation:
       type: string
       enum: [create, replace, patch, delete, repair]
       description: >-
-        The kind of write. `repair` is made by Planbase itself after Redis was restored from a backup; it does not
-        change the plan.
+        The kind of write. Planbase itself writes a `repair` after Redis is restored from a backup; it does not change
+        the plan.
     Actor:
       type: string
       description: The subject (`sub`) of the token that made the change.
     RevisionOrg:
       type: string
-      description: The organisation that owned the plan; empty if unknown.
+      description: The organization that owned the plan; empty if unknown.
     Pipeline:
       type: object
       additionalProperties: false
@@ -3141,7 +3197,8 @@ components:
             refusal:
               type: string
               description: >-
-                Why this process is not ready: Redis and Elasticsearch belong to different stores. Says how to fix it.
+                Why this process is not ready: Redis and Elasticsearch belong to different stores. Includes how to fix
+                it.
         generation:
           type: string
           description: The name of the live search index. Absent until a consumer has created one.
@@ -3169,7 +3226,7 @@ components:
             newestAt: { type: string, format: date-time }
         memory:
           type: object
-          description: The memory of Redis.
+          description: Redis memory usage.
           additionalProperties: false
           required: [usedBytes, warnings]
           properties:
@@ -3179,11 +3236,11 @@ components:
               format: int64
               minimum: 1
               description: >-
-                The setting `maxmemory`; absent if there is no limit. Above 90 % of it, creates and updates that make
-                a plan larger return 503. Delete plans or raise the limit.
+                The `maxmemory` setting; absent if there is no limit. Above 90% of it, creates and updates that make a
+                plan larger return 503. Delete plans or raise the limit.
             warnings:
               type: array
-              description: Which writes are rejected because memory is short, and how to prevent it.
+              description: Which writes are rejected because memory is low, and how to prevent it.
               items: { type: string }
         durability:
           type: object
@@ -3193,14 +3250,14 @@ components:
           properties:
             evictionPolicy:
               type: string
-              description: The setting `maxmemory-policy`. Must be `noeviction`.
+              description: The `maxmemory-policy` setting. Must be `noeviction`.
             appendOnly: { type: boolean, description: Whether the append-only file is enabled. }
             fsync:
               type: string
-              description: The setting `appendfsync`; absent if Redis does not allow `CONFIG GET`.
+              description: The `appendfsync` setting; absent if Redis does not allow `CONFIG GET`.
             replicas:
               type: object
-              description: The replicas of Redis; absent if writes do not wait for any.
+              description: Redis replicas; absent if writes do not wait for any.
               additionalProperties: false
               required: [required, known]
               properties:
@@ -3227,7 +3284,7 @@ components:
               items: { type: string }
         settings:
           type: object
-          description: Settings that must be equal in all processes.
+          description: Settings that must be the same in all processes.
           additionalProperties: false
           required: [warnings]
           properties:
@@ -3272,7 +3329,9 @@ components:
                     type: integer
                     format: int64
                     minimum: 0
-                    description: Messages waiting for delivery. Each announces up to 100 changes. For `history`, the pending revisions.
+                    description: >-
+                      Messages waiting for delivery. Each announces up to 100 changes. For `history`, the number of
+                      pending revisions.
             deadLetters:
               type: integer
               format: int64
@@ -3286,18 +3345,18 @@ components:
           properties:
             stored: { type: integer, format: int64, minimum: 0 }
             bytes: { type: integer, format: int64, minimum: 0 }
-            redriving: { type: integer, format: int64, minimum: 0, description: 'Always 0, because redriven messages are removed at once.' }
+            redriving: { type: integer, format: int64, minimum: 0, description: 'Always 0, because redriven messages are removed immediately.' }
         pauses:
           type: array
           description: >-
-            Parts of processes that are waiting for a dependency, such as a consumer without Elasticsearch. They
-            resume by themselves.
+            Parts of processes that are waiting for a dependency, such as a consumer without Elasticsearch. They resume
+            automatically.
           items:
             type: object
             additionalProperties: false
             required: [process, part, reason, since, seenAt]
             properties:
-              process: { type: string, description: Host name and process id. }
+              process: { type: string, description: Host name and process ID. }
               part: { type: string, description: The part that is paused. }
               reason: { type: string, description: The error that caused the pause. }
               since: { type: string, format: date-time }
@@ -3305,8 +3364,7 @@ components:
         historyLost:
           type: object
           description: >-
-            Present after the history index was deleted, until the command `audit --repair --history` finds no
-            differences.
+            Present after the history index was deleted, until `audit --repair --history` finds no differences.
           additionalProperties: false
           required: [foundAt, before]
           properties:
@@ -3315,7 +3373,7 @@ components:
         drift:
           type: object
           description: >-
-            Changes that others made to the search index. Planbase finds and repairs them. Absent before the first
+            Changes made to the search index outside Planbase. Planbase finds and repairs them. Absent before the first
             check.
           additionalProperties: false
           required: [observedAt, buckets, plans, documents, behind, repairs]
@@ -3327,7 +3385,7 @@ components:
               minimum: 0
               description: Sections of the index, out of 1024, whose documents differ from the store.
             plans: { type: integer, format: int64, minimum: 0, description: Plans with documents that differ. }
-            documents: { type: integer, format: int64, minimum: 0, description: Documents that others have written. }
+            documents: { type: integer, format: int64, minimum: 0, description: Documents written outside Planbase. }
             behind: { type: integer, format: int64, minimum: 0, description: Index writes that have not been checked yet. }
             repairs: { type: integer, format: int64, minimum: 0, description: Repairs requested so far. }
     RebuildId:
@@ -3362,7 +3420,7 @@ components:
         mapping: { type: string, description: Identifies the mapping of the new index. }
         startedBy: { $ref: '#/components/schemas/Actor' }
         requestedAt: { type: string, format: date-time }
-        beganAt: { type: string, format: date-time, description: Since when writes also go to the new index. }
+        beganAt: { type: string, format: date-time, description: When writes began going to the new index as well. }
         endedAt: { type: string, format: date-time }
         outcome:
           type: string
@@ -3373,13 +3431,13 @@ components:
         rejections:
           type: object
           description: >-
-            Plans that the new index rejects although the live one has them. The rebuild fails if any are left at the
+            Plans that the new index rejects even though the live one has them. The rebuild fails if any are left at the
             end. Correct each plan and write it again.
           additionalProperties: false
           required: [count, isComplete, items]
           properties:
             count: { type: integer, format: int64, minimum: 0 }
-            isComplete: { type: boolean, description: 'Whether all rejected plans are listed. If there are more than a hundred, the rebuild fails at once.' }
+            isComplete: { type: boolean, description: 'Whether all rejected plans are listed. If there are more than 100, the rebuild fails immediately.' }
             items:
               type: array
               maxItems: 100
@@ -3404,13 +3462,13 @@ components:
     DeadLetterId:
       type: string
       pattern: '^[0-9a-f]{32}$'
-      x-pattern-words: must be 32 hexadecimal digits in lower case
-      description: Identifies the message. The same message of the same queue always has the same id.
+      x-pattern-words: must be 32 lowercase hexadecimal digits
+      description: Identifies the message. The same message from the same queue always has the same ID.
       example: 2c26b46b68ffc68ff99b453c1d304134
     WorkQueue:
       type: string
       enum: [search, history]
-      description: Whether the search index or the history has rejected the change.
+      description: 'Which one rejected the change: the search index or the history.'
       example: search
     DeadLetterPage:
       type: object
@@ -3515,7 +3573,7 @@ components:
           items: { $ref: '#/components/schemas/Change' }
     Change:
       type: object
-      description: A change of one plan.
+      description: A change to one plan.
       additionalProperties: false
       required: [position, revision, operation, objectId, at, plan]
       properties:
@@ -3541,35 +3599,35 @@ components:
     SearchRequest:
       type: object
       description: >-
-        A search in a subset of the Elasticsearch query DSL. Limits: 8 levels of clauses, 100 clauses, 1000 values in
-        `terms` and `ids`, 1000 characters of search text (multiplied by the number of fields in `multi_match`), and
-        5000 aggregation buckets.
+        A search in a subset of the Elasticsearch query DSL. Limits: 8 levels of clauses, 100 clauses, 1,000 values in
+        `terms` and `ids`, 1,000 characters of search text (multiplied by the number of fields in `multi_match`), and
+        5,000 aggregation buckets.
       additionalProperties: false
       example: { query: { match: { _id: 12xvxc345ssdsds-508 } } }
       properties:
         query: { $ref: '#/components/schemas/SearchQuery' }
-        size: { type: integer, minimum: 0, maximum: 100, description: 'Maximum number of hits. By default 10.' }
+        size: { type: integer, minimum: 0, maximum: 100, description: Maximum number of hits. Defaults to 10. }
         sort: { $ref: '#/components/schemas/SearchSort' }
         aggs: { $ref: '#/components/schemas/SearchAggregations' }
         highlight: { $ref: '#/components/schemas/SearchHighlight' }
         _source: { $ref: '#/components/schemas/SearchSource' }
         track_total_hits:
-          description: Whether to count all hits, or the number up to which to count them. By default 10000.
+          description: Whether to count all hits, or the number up to which to count them. Defaults to 10,000.
           anyOf:
             - { type: boolean, title: a boolean }
             - { type: integer, title: an integer from 1 to 100000, minimum: 1, maximum: 100000 }
         paged:
           type: boolean
           description: >-
-            Whether to return a `cursor` for the next page. By default false. All pages show the index as it was at the
-            first request.
+            Whether to return a `cursor` for the next page. Defaults to false. All pages show the index as of the first
+            request.
         cursor:
           type: string
           minLength: 1
           maxLength: 32768
           description: >-
-            The `cursor` of the previous page. Send it with the otherwise unchanged request within five minutes of the
-            first page. Aggregations are returned on the first page only.
+            The `cursor` from the previous page. Send it with the same request within five minutes of the first page.
+            Aggregations are returned on the first page only.
           example: eyJvcGFxdWUiOnRydWV9
     SearchQuery:
       type: object
@@ -3609,7 +3667,7 @@ components:
       example: 2
     MatchClause:
       type: object
-      description: Matches a text by its words, or any other field by its value.
+      description: Matches a text field by its words, or any other field by its value.
       additionalProperties: false
       minProperties: 1
       maxProperties: 1
@@ -3661,7 +3719,7 @@ components:
       required: [query]
       properties:
         query: { $ref: '#/components/schemas/SearchText' }
-        operator: { type: string, enum: [or, and], description: 'By default `or`.' }
+        operator: { type: string, enum: [or, and], description: Defaults to `or`. }
         boost: { $ref: '#/components/schemas/Boost' }
     MatchWhole:
       anyOf:
@@ -3709,7 +3767,7 @@ components:
         boost: { $ref: '#/components/schemas/Boost' }
     MatchPhraseClause:
       type: object
-      description: Matches words that follow each other.
+      description: Matches consecutive words.
       additionalProperties: false
       minProperties: 1
       maxProperties: 1
@@ -3726,7 +3784,7 @@ components:
       required: [query]
       properties:
         query: { $ref: '#/components/schemas/SearchText' }
-        slop: { type: integer, minimum: 0, maximum: 10, description: By default 0. }
+        slop: { type: integer, minimum: 0, maximum: 10, description: Defaults to 0. }
         boost: { $ref: '#/components/schemas/Boost' }
     MultiMatchClause:
       type: object
@@ -3740,8 +3798,8 @@ components:
           minItems: 1
           maxItems: 10
           items: { $ref: '#/components/schemas/WordsField' }
-        type: { type: string, enum: [best_fields, most_fields, phrase], description: 'By default `best_fields`.' }
-        operator: { type: string, enum: [or, and], description: 'By default `or`.' }
+        type: { type: string, enum: [best_fields, most_fields, phrase], description: Defaults to `best_fields`. }
+        operator: { type: string, enum: [or, and], description: Defaults to `or`. }
         boost: { $ref: '#/components/schemas/Boost' }
     TermClause:
       type: object
@@ -4007,7 +4065,7 @@ components:
       properties:
         type: { $ref: '#/components/schemas/ChildRelation' }
         query: { $ref: '#/components/schemas/SearchQuery' }
-        score_mode: { type: string, enum: [none, avg, sum, max, min], description: 'By default `none`.' }
+        score_mode: { type: string, enum: [none, avg, sum, max, min], description: Defaults to `none`. }
         min_children: { type: integer, minimum: 1, maximum: 1000, description: Minimum number of matching children. }
         max_children: { type: integer, minimum: 1, maximum: 1000, description: Maximum number of matching children. }
         inner_hits: { $ref: '#/components/schemas/SearchInnerHits' }
@@ -4020,7 +4078,7 @@ components:
       properties:
         parent_type: { $ref: '#/components/schemas/ParentRelation' }
         query: { $ref: '#/components/schemas/SearchQuery' }
-        score: { type: boolean, description: 'Whether to use the score of the parent. By default false.' }
+        score: { type: boolean, description: Whether to use the score of the parent. Defaults to false. }
         inner_hits: { $ref: '#/components/schemas/SearchInnerHits' }
         boost: { $ref: '#/components/schemas/Boost' }
     ParentIdClause:
@@ -4042,11 +4100,11 @@ components:
       type: object
       description: >-
         Returns the matching children or parent with each hit. In nested joins, the outer join needs `inner_hits` too.
-        Hits and inner hits together are limited to 1000.
+        Hits and inner hits together are limited to 1,000.
       additionalProperties: false
       properties:
         name: { $ref: '#/components/schemas/SearchName' }
-        size: { type: integer, minimum: 0, maximum: 10, description: By default 3. }
+        size: { type: integer, minimum: 0, maximum: 10, description: Defaults to 3. }
         sort: { $ref: '#/components/schemas/SearchSort' }
         highlight: { $ref: '#/components/schemas/SearchHighlight' }
         _source: { $ref: '#/components/schemas/SearchSource' }
@@ -4060,7 +4118,7 @@ components:
       example: services
     SearchSort:
       type: array
-      description: Sort criteria, the most important first. Ties are sorted by `objectId`.
+      description: Sort criteria, in order of priority. Ties are sorted by `objectId`.
       maxItems: 5
       items:
         anyOf:
@@ -4123,7 +4181,7 @@ components:
       required: [order]
       properties:
         order: { type: string, enum: [asc, desc] }
-        missing: { type: string, enum: [_first, _last], description: 'Where to put documents without the field. By default `_last`.' }
+        missing: { type: string, enum: [_first, _last], description: Where to put documents without the field. Defaults to `_last`. }
     SearchSource:
       description: The fields to return.
       anyOf:
@@ -4189,14 +4247,14 @@ components:
       enum: [planCostShare, linkedPlanService, linkedService, planserviceCostShare, benefit, planCostShares, linkedPlanServices, planserviceCostShares, benefits]
     SearchHighlight:
       type: object
-      description: Returns the matching parts of texts, with tags around the matches.
+      description: Returns the matching text fragments, with tags around the matches.
       additionalProperties: false
       required: [fields]
       properties:
         fields: { $ref: '#/components/schemas/HighlightFields' }
         pre_tags: { $ref: '#/components/schemas/HighlightTags' }
         post_tags: { $ref: '#/components/schemas/HighlightTags' }
-        encoder: { type: string, enum: [default, html], description: '`html` escapes the text around the tags. By default `default`.' }
+        encoder: { type: string, enum: [default, html], description: '`html` escapes the text around the tags. Defaults to `default`.' }
     HighlightFields:
       type: object
       additionalProperties: false
@@ -4208,8 +4266,8 @@ components:
       type: object
       additionalProperties: false
       properties:
-        fragment_size: { type: integer, minimum: 10, maximum: 1000, description: By default 100. }
-        number_of_fragments: { type: integer, minimum: 0, maximum: 5, description: 'Use 0 to return the whole text. By default 5.' }
+        fragment_size: { type: integer, minimum: 10, maximum: 1000, description: Defaults to 100. }
+        number_of_fragments: { type: integer, minimum: 0, maximum: 5, description: Use 0 to return the whole text. Defaults to 5. }
     HighlightTags:
       type: array
       minItems: 1
@@ -4217,7 +4275,7 @@ components:
       items: { type: string, minLength: 1, maxLength: 64, pattern: '^[^\uD800-\uDFFF]*$', x-pattern-words: must not contain unpaired surrogates, example: <em> }
     SearchAggregations:
       type: object
-      description: Aggregations by a name of your choice.
+      description: Aggregations, keyed by names of your choice.
       maxProperties: 10
       propertyNames: { $ref: '#/components/schemas/SearchName' }
       additionalProperties: { $ref: '#/components/schemas/SearchAggregation' }
@@ -4245,9 +4303,11 @@ components:
       required: [field]
       properties:
         field: { $ref: '#/components/schemas/GroupField' }
-        size: { type: integer, minimum: 1, maximum: 100, description: By default 10. }
+        size: { type: integer, minimum: 1, maximum: 100, description: Defaults to 10. }
         missing:
-          description: The bucket for documents without the field, which are otherwise in none. Must be a value that the field could have.
+          description: >-
+            The bucket for documents without the field, which are otherwise left out. Must be a value that the field
+            could have.
           anyOf:
             - { title: a text, $ref: '#/components/schemas/SearchText' }
             - { title: a number, type: number, format: double }
@@ -4263,14 +4323,14 @@ components:
             _key: { type: string, enum: [asc, desc] }
     StatsAggregation:
       type: object
-      description: Count, minimum, maximum, average and sum.
+      description: Count, minimum, maximum, average, and sum.
       additionalProperties: false
       required: [field]
       properties:
         field: { $ref: '#/components/schemas/NumberField' }
     PercentilesAggregation:
       type: object
-      description: The values below which these percentages of all values are. Approximate for many values.
+      description: The values at the given percentiles. Approximate for large data sets.
       additionalProperties: false
       required: [field]
       properties:
@@ -4279,7 +4339,7 @@ components:
           type: array
           minItems: 1
           maxItems: 20
-          description: By default 1, 5, 25, 50, 75, 95 and 99.
+          description: Defaults to 1, 5, 25, 50, 75, 95 and 99.
           items: { type: number, format: double, minimum: 0, maximum: 100 }
           example: [50, 90]
     RangeAggregation:
@@ -4303,13 +4363,13 @@ components:
               to: { type: number, format: double, example: 100 }
     HistogramAggregation:
       type: object
-      description: One bucket per interval within the bounds, at most 1000.
+      description: One bucket per interval within the bounds, at most 1,000.
       additionalProperties: false
       required: [field, interval, hard_bounds]
       properties:
         field: { $ref: '#/components/schemas/NumberField' }
         interval: { type: number, format: double, exclusiveMinimum: 0, example: 10 }
-        min_doc_count: { type: integer, minimum: 0, maximum: 1000000, description: By default 0. }
+        min_doc_count: { type: integer, minimum: 0, maximum: 1000000, description: Defaults to 0. }
         hard_bounds:
           type: object
           additionalProperties: false
@@ -4319,13 +4379,13 @@ components:
             max: { type: number, format: double, example: 1000 }
     DateHistogramAggregation:
       type: object
-      description: One bucket per calendar interval within the bounds, at most 1000.
+      description: One bucket per calendar interval within the bounds, at most 1,000.
       additionalProperties: false
       required: [field, calendar_interval, hard_bounds]
       properties:
         field: { $ref: '#/components/schemas/DateField' }
         calendar_interval: { type: string, enum: [day, week, month, quarter, year] }
-        min_doc_count: { type: integer, minimum: 0, maximum: 1000000, description: By default 0. }
+        min_doc_count: { type: integer, minimum: 0, maximum: 1000000, description: Defaults to 0. }
         hard_bounds:
           type: object
           additionalProperties: false
@@ -4370,14 +4430,14 @@ components:
         relation: { type: string, enum: [eq, gte], description: '`eq` if the number is exact, `gte` if there may be more.' }
     SearchHit:
       type: object
-      description: An object of a plan.
+      description: An object in a plan.
       additionalProperties: false
       required: [objectId, relation, planId, revision, etag, score]
       properties:
         objectId: { $ref: '#/components/schemas/ObjectId' }
         relation: { $ref: '#/components/schemas/Relation' }
         planId: { $ref: '#/components/schemas/ObjectId' }
-        _org: { $ref: '#/components/schemas/Org', description: 'Whose plan it is. Only if the token gives access to several organisations.' }
+        _org: { $ref: '#/components/schemas/Org', description: The organization that owns the plan. Only if the token grants access to several organizations. }
         parentId: { $ref: '#/components/schemas/ObjectId' }
         revision: { $ref: '#/components/schemas/RevisionNumber' }
         etag:
@@ -4388,10 +4448,10 @@ components:
           type: array
           description: The values that the hit was sorted by. Dates are milliseconds since 1970.
           items: { type: [string, number, boolean, 'null'] }
-        source: { type: object, additionalProperties: true, description: 'The fields of the object, without the objects in it.' }
+        source: { type: object, additionalProperties: true, description: 'The object''s fields, without its nested objects.' }
         highlight:
           type: object
-          description: Highlighted texts by field.
+          description: Highlighted fragments by field.
           additionalProperties: { type: array, items: { type: string } }
         innerHits:
           type: object
@@ -4464,11 +4524,11 @@ components:
       description: An error (RFC 9457).
       required: [type, title, status]
       properties:
-        type: { type: string, format: uri, description: 'Identifies the kind of error: one of `ProblemType`, or one that a later version has added.' }
+        type: { type: string, format: uri, description: 'Identifies the kind of error: one of `ProblemType`, or one added in a later version.' }
         title: { type: string }
         status: { type: integer, minimum: 400, maximum: 599 }
         detail: { type: string, description: 'What went wrong, and what to do about it.' }
-        instance: { type: string, format: uri-reference, description: 'The id of the request, as `urn:planbase:trace:ID`. Include it when you report a problem: the log has the ID as `trace`.' }
+        instance: { type: string, format: uri-reference, description: 'The request ID, as `urn:planbase:trace:ID`. Include it when you report a problem; the logs record the ID as `trace`.' }
         owner: { $ref: '#/components/schemas/ObjectId' }
         counties:
           type: array
@@ -4487,7 +4547,7 @@ components:
     ProblemType:
       type: string
       # `Problem` does not refer to it, so that a new kind breaks no client.
-      description: The kinds of errors of this version.
+      description: The error types in this version.
       enum:
         ['urn:planbase:problem:malformed-body', 'urn:planbase:problem:malformed-parameter',
           'urn:planbase:problem:foreign-cursor', 'urn:planbase:problem:unauthenticated',
@@ -4512,11 +4572,12 @@ components:
       additionalProperties: false
       required: [pointer, detail]
       properties:
-        pointer: { type: string, description: 'Where the error is: a JSON Pointer (RFC 6901) into the body, the name of a parameter, or for `undo-conflict` a place as in a `ValueChange`.' }
+        pointer: { type: string, description: 'Where the error is: a JSON Pointer (RFC 6901) into the body, a parameter name, or, for `undo-conflict`, a path as in `ValueChange`.' }
         detail: { type: string, description: What is wrong. }
         owner:
           $ref: '#/components/schemas/ObjectId'
-          description: The plan that has this objectId. Only for 409 `object-owned`, if the caller may see that plan.
+          description: >-
+            The plan that has this objectId. Only for 409 `object-owned`, and only if the caller can access that plan.
 
 # Messages on the broker. The generator makes their types, their validators and their JSON Schemas from these.
 x-messages:
@@ -4529,7 +4590,7 @@ x-problems:
   malformed-body:
     status: 400
     title: Malformed request body
-    detail: Send valid JSON in UTF-8, in which no name is repeated.
+    detail: Send valid UTF-8 JSON with no duplicate property names.
   malformed-parameter:
     status: 400
     title: Invalid parameter
@@ -4537,27 +4598,27 @@ x-problems:
   foreign-cursor:
     status: 400
     title: Cursor belongs to another search
-    detail: Send the cursor with the unchanged search that returned it, or start again without one.
+    detail: Send the cursor with the same search that returned it, or start over without one.
   unauthenticated:
     status: 401
     title: Authentication required
-    detail: 'Send a token of the issuer as `Authorization: Bearer TOKEN`.'
+    detail: 'Send a token from your identity provider as `Authorization: Bearer TOKEN`.'
   invalid-token:
     status: 401
     title: Invalid bearer token
-    detail: Get a new token from the issuer.
+    detail: Get a new token from your identity provider.
   insufficient-scope:
     status: 403
     title: Insufficient scope
-    detail: Use a token with the scope that `WWW-Authenticate` names.
+    detail: Use a token with the scope listed in `WWW-Authenticate`.
   foreign-org:
     status: 403
-    title: Token belongs to another organisation
-    detail: Use a token of the organisation in `_org`.
+    title: Token belongs to another organization
+    detail: Use a token for the organization in `_org`.
   not-found:
     status: 404
     title: Not found
-    detail: Check the path and the id, and whether the token belongs to the right organisation.
+    detail: Check the path and the ID, and that the token belongs to the right organization.
   method-not-allowed:
     status: 405
     title: Method not allowed
@@ -4565,7 +4626,7 @@ x-problems:
   not-acceptable:
     status: 406
     title: Not acceptable
-    detail: Name a media type in `Accept` that the operation returns.
+    detail: Set `Accept` to a media type that the operation returns.
   body-timeout:
     status: 408
     title: Request body timed out
@@ -4577,27 +4638,27 @@ x-problems:
   already-exists:
     status: 409
     title: Plan already exists
-    detail: Change the existing plan with its ETag in `If-Match`, or give the new one other objectIds.
+    detail: Update the existing plan with its ETag in `If-Match`, or give the new plan different objectIds.
   object-owned:
     status: 409
     title: objectId already in use
-    detail: Give the objects in `errors` other objectIds, for example ones that begin with the id of their plan.
+    detail: Give the objects in `errors` different objectIds, for example by prefixing them with the plan's ID.
   rebuild-running:
     status: 409
     title: Rebuild already running
-    detail: Wait for the rebuild in `Location`.
+    detail: Wait for the rebuild in `Location` to finish.
   patch-test-failed:
     status: 409
     title: Patch test failed
-    detail: Read the plan again, and make a new patch.
+    detail: Read the plan again and create a new patch.
   undo-conflict:
     status: 409
     title: Change cannot be undone
-    detail: Change the places listed in `errors` yourself.
+    detail: Change the values listed in `errors` manually.
   too-old:
     status: 410
     title: Position too old
-    detail: Read all plans again by an export, then continue from its `Change-Token`.
+    detail: Export all plans again, then continue from the export's `Change-Token`.
   cursor-expired:
     status: 410
     title: Cursor expired
@@ -4605,11 +4666,11 @@ x-problems:
   precondition-failed:
     status: 412
     title: Precondition failed
-    detail: Read the plan again, and repeat your change with its current ETag.
+    detail: Read the plan again and retry your change with its current ETag.
   head-too-large:
     status: 431
     title: Request Header Fields Too Large
-    detail: Send a shorter URL, or fewer headers. Without the reverse proxy, this response has no body.
+    detail: Send a shorter URL or fewer headers. Without the reverse proxy, this response has no body.
   body-too-large:
     status: 413
     title: Request body too large
@@ -4621,15 +4682,15 @@ x-problems:
   invalid-body:
     status: 422
     title: Invalid request body
-    detail: Fix the places listed in `errors`.
+    detail: Fix the problems listed in `errors`.
   invalid-result:
     status: 422
     title: Patch would make the plan invalid
-    detail: Change the patch so that the places listed in `errors` become valid.
+    detail: Change the patch to fix the problems listed in `errors`.
   patch-not-applicable:
     status: 422
     title: Patch cannot be applied
-    detail: Read the plan again, and use only paths that it has.
+    detail: Read the plan again and use only paths that exist in it.
   idempotency-key-reused:
     status: 422
     title: Idempotency key already used
@@ -4641,7 +4702,7 @@ x-problems:
   too-many-requests:
     status: 429
     title: Too many concurrent requests
-    detail: Finish one of your open requests, or retry after `Retry-After` seconds.
+    detail: Wait for one of your requests to finish, or retry after `Retry-After` seconds.
   internal:
     status: 500
     title: Internal server error

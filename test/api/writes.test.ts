@@ -10,7 +10,7 @@ describe('creating a plan', () => {
     const etag = (await call('POST', '/v1/plans', { body: plan })).headers.get('etag') ?? '';
     for (const [body, expected, detail] of [
       [plan, etag, /^The stored plan is equal/],
-      [{ ...plan, planType: 'another' }, null, /other objectIds/],
+      [{ ...plan, planType: 'another' }, null, /different objectIds/],
     ] as const) {
       const again = await call('POST', '/v1/plans', { body });
       expect([again.status, again.headers.get('etag')]).toEqual([409, expected]);

@@ -2,7 +2,7 @@
 interface components {
     schemas: {
         /**
-         * @description Unique id of the object in the whole store, at most 128 characters (512 bytes of UTF-8). An id that another plan uses is rejected with 409 `object-owned`; so is, for an hour, an id that another organisation has removed.
+         * @description The object's ID, unique across the store and at most 128 characters (512 bytes of UTF-8). An ID that another plan uses is rejected with 409 `object-owned`, as is an ID that another organization removed within the past hour.
          * @example 12xvxc345ssdsds-508
          */
         ObjectId: string;

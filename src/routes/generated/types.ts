@@ -9,13 +9,13 @@ export interface paths {
         };
         /**
          * List plans
-         * @description Returns the plans that match all given filters. Results come from the search index, which lags writes by about a second; send a `Change-Token` to include a write, unless the index rejected that plan. Plans written while you page are neither repeated nor skipped, unless the write changes the property that you sort by. For a consistent snapshot, use `searchPlans` with `paged`.
+         * @description Returns the plans that match all given filters. Results come from the search index, which lags writes by about a second; send a `Change-Token` to include a write, unless the index rejected that plan. Plans written while you paginate are neither repeated nor skipped, unless the write changes the property that you sort by. For a consistent snapshot, use `searchPlans` with `paged`.
          */
         get: operations["listPlans"];
         put?: never;
         /**
          * Create a plan
-         * @description Creates a plan and everything in it. Every `objectId` must be unused in the whole store, otherwise the request fails with 409 `object-owned`. This includes services, even if other plans cover the same ones: so begin the ids in a plan with its own, as in `example.com:P-100:2026:eye-exam`. What a service has in common with those of other plans is the `code` of a benefit. The new plan becomes searchable within about a second; send `Prefer: wait=5` to wait for that. To try the example on a development instance, delete the existing example plan first (`deletePlan` with `If-Match: *`).
+         * @description Creates a plan and everything in it. Every `objectId` must be unique across the store, or the request fails with 409 `object-owned`. That includes services, even if other plans cover the same ones, so prefix the IDs in a plan with the plan's own ID, as in `example.com:P-100:2026:eye-exam`. To identify the same service across plans, use the benefit's `code`. The new plan becomes searchable within about a second; send `Prefer: wait=5` to wait for that. To try the example on a development instance, delete the existing example plan first (`deletePlan` with `If-Match: *`).
          */
         post: operations["createPlan"];
         delete?: never;
@@ -55,7 +55,7 @@ export interface paths {
         put?: never;
         /**
          * Quote plans for a household
-         * @description Returns the plans that these people can buy where they live, each once and in the variant that they get, with the monthly premium after the premium tax credit and the cost of their care. Nothing is stored. This is a `POST` so that incomes and health needs stay out of URLs; they are never logged or cached either. If a ZIP code is in several counties, the response is 422 and lists them in `counties`.
+         * @description Returns the plans that a household can buy where it lives, with the monthly premium after the premium tax credit and the cost of care. Each plan appears once, in the variant that the household qualifies for. Nothing is stored. This is a `POST` to keep incomes and health needs out of URLs; they are never logged or cached, either. If the ZIP code spans several counties, the response is a 422 that lists them in `counties`.
          */
         post: operations["createQuote"];
         delete?: never;
@@ -73,7 +73,7 @@ export interface paths {
         };
         /**
          * Find counties by ZIP code, city or name
-         * @description Returns the counties that a text may mean, each once. Those in which your organization has plans come first, then whole names before beginnings, then larger places before smaller ones. ZIP codes and cities are from GeoNames (geonames.org), licensed under CC BY 4.0.
+         * @description Returns the counties that match the text, each once. Counties where your organization has plans come first, then exact matches before prefix matches, then larger places before smaller ones. ZIP codes and cities are from GeoNames (geonames.org), licensed under CC BY 4.0.
          */
         get: operations["findPlaces"];
         put?: never;
@@ -95,7 +95,7 @@ export interface paths {
         put?: never;
         /**
          * Search plans and their objects
-         * @description Searches with a subset of the Elasticsearch query DSL. Every object in a plan is a document of its own: the plan, its cost shares, its services. Use `has_child` and `has_parent` to match related documents. Unsupported queries fail with 422, which names the place and the alternatives. Results include only plans that the caller may see.
+         * @description Searches with a subset of the Elasticsearch query DSL. Every object in a plan is a separate document: the plan itself, its cost shares, and its services. Use `has_child` and `has_parent` to match related documents. Unsupported queries fail with a 422 that points to the clause and lists the alternatives. Results include only plans that the caller can access.
          */
         post: operations["searchPlans"];
         delete?: never;
@@ -116,14 +116,14 @@ export interface paths {
         };
         /**
          * Get a plan
-         * @description Returns the plan as stored. Send its `ETag` in `If-None-Match` to get 304 if it has not changed. The response may come from a cache that is at most a second old (`Cache-Status`). Send a `Change-Token` to include a write, or `Cache-Control: no-cache` for the current state. With `asOf`, returns an earlier state, always from the store.
+         * @description Returns the plan as stored. Send its `ETag` in `If-None-Match` to get 304 if it has not changed. The response may come from a cache that is at most a second old (`Cache-Status`). Send a `Change-Token` to include a write, or `Cache-Control: no-cache` for the current state. With `asOf`, it returns an earlier state, which is never served from the cache.
          */
         get: operations["getPlan"];
         /**
          * Create or replace a plan
          * @description Replaces the whole plan if its `ETag` is in `If-Match`. With `If-None-Match: *` instead, creates the plan if it does not exist. Sending an unchanged plan keeps its revision. `objectId` and `_org` cannot be changed.
          *
-         *     If you get no answer, send the request again: these conditions keep it from being applied twice. With an `Idempotency-Key`, you then get the first answer. Without one, a 412 may mean that the first request succeeded: read the plan.
+         *     If you get no response, retry; these preconditions keep the request from being applied twice. With an `Idempotency-Key`, the retry returns the original response. Without one, a 412 may mean that the first request succeeded, so read the plan to check.
          */
         put: operations["replacePlan"];
         post?: never;
@@ -139,11 +139,11 @@ export interface paths {
          * @description Changes parts of the plan if its `ETag` is in `If-Match`. The `Content-Type` selects the kind of patch:
          *
          *     - `application/json`: a partial plan. Its values replace the stored ones. An object in a list is matched by its
-         *       `objectId`, and the price of a network tier by its `tier`; a new one is added to the list, and must be
-         *       complete. Nothing is removed.
+         *       `objectId`, and a network tier's cost sharing by its `tier`. An unmatched object is added to the list and must
+         *       be complete. Nothing is removed.
          *     - `application/merge-patch+json`: JSON Merge Patch (RFC 7396). Replaces lists as a whole.
          *     - `application/json-patch+json`: JSON Patch (RFC 6902), which can remove a service from its list. A failed
-         *       `test` returns 409, a path that does not exist 422. Using `test` requires the scope `plans:read`.
+         *       `test` returns 409, and a path that does not exist returns 422. Using `test` requires the `plans:read` scope.
          *
          *     If the result is not a valid plan, nothing changes. `objectId` and `_org` cannot be changed.
          */
@@ -162,7 +162,7 @@ export interface paths {
         };
         /**
          * Get the indexing status of a plan
-         * @description Says whether the last write of the plan is searchable, and when it reached each stage. Also works for a recently deleted plan, until its removal from the index is complete.
+         * @description Reports whether the plan's latest write is searchable, and when it reached each stage. Also works for a recently deleted plan, until it has been removed from the index.
          */
         get: operations["getIndexing"];
         put?: never;
@@ -185,7 +185,7 @@ export interface paths {
         };
         /**
          * List the revisions of a plan
-         * @description Returns who changed the plan, how and when, newest first. Revisions outlive the plan. If the plan belonged to several organisations over time, each sees only its own revisions. New revisions are listed after about a second; send a `Change-Token` to include a write.
+         * @description Returns who changed the plan, how, and when, newest first. Revisions outlive the plan. If the plan belonged to several organizations over time, each sees only its own revisions. New revisions are listed after about a second; send a `Change-Token` to include a write.
          */
         get: operations["listRevisions"];
         put?: never;
@@ -203,14 +203,14 @@ export interface paths {
             path: {
                 /** @description The plan's `objectId`, percent-encoded. */
                 objectId: components["parameters"]["PlanId"];
-                /** @description The number of the revision. */
+                /** @description The revision number. */
                 revision: components["parameters"]["Revision"];
             };
             cookie?: never;
         };
         /**
          * Get a revision of a plan
-         * @description Returns the plan as it was at this revision. Available as soon as the write has been answered.
+         * @description Returns the plan as it was at this revision. Available as soon as the write returns.
          */
         get: operations["getRevision"];
         put?: never;
@@ -228,7 +228,7 @@ export interface paths {
             path: {
                 /** @description The plan's `objectId`, percent-encoded. */
                 objectId: components["parameters"]["PlanId"];
-                /** @description The number of the revision. */
+                /** @description The revision number. */
                 revision: components["parameters"]["Revision"];
             };
             cookie?: never;
@@ -237,12 +237,12 @@ export interface paths {
         put?: never;
         /**
          * Undo a revision of a plan
-         * @description Takes back what this revision has changed, and keeps all later changes. Send the plan's current `ETag` in
-         *     `If-Match`. The history then has a new revision, with the operation `patch`.
+         * @description Reverts the changes made in this revision and keeps all later changes. Send the plan's current `ETag` in
+         *     `If-Match`. The undo is recorded as a new revision with the operation `patch`.
          *
-         *     - If later revisions have changed the same values, returns 409 `undo-conflict`, whose `errors` list them.
-         *     - A revision that has deleted the plan brings it back. Send no `If-Match`, because there is no plan.
-         *     - A revision that has created the plan returns 409 `undo-conflict`: delete the plan instead.
+         *     - If later revisions changed the same values, the response is 409 `undo-conflict`, and `errors` lists them.
+         *     - Undoing a deletion restores the plan. Omit `If-Match`, because there is no current plan.
+         *     - Undoing the plan's creation returns 409 `undo-conflict`. Delete the plan instead.
          */
         post: operations["undoRevision"];
         delete?: never;
@@ -263,7 +263,7 @@ export interface paths {
         };
         /**
          * Compare a plan with an earlier state or another plan
-         * @description Lists the values that differ. Without parameters, these are the changes of the last write. Ids and the order of lists do not count.
+         * @description Lists the values that differ. Without parameters, it shows what the latest write changed. IDs and list order are ignored.
          */
         get: operations["getDifference"];
         put?: never;
@@ -286,7 +286,7 @@ export interface paths {
         };
         /**
          * Get an object
-         * @description Returns any object by its `objectId`, with everything in it: a plan, a service entry, a service or a cost share. `ETag` is that of the plan that contains the object, and `Link` points to that plan.
+         * @description Returns any object by its `objectId`, with everything in it: a plan, a service entry, a service, or a cost share. `ETag` and `Link` refer to the plan that contains the object.
          */
         get: operations["getObject"];
         put?: never;
@@ -300,7 +300,7 @@ export interface paths {
     "/v1/markets/{state}/{planYear}": {
         parameters: {
             query?: {
-                /** @description The organization, if it is not that of the token. */
+                /** @description The organization. Defaults to the token's organization. */
                 org?: components["schemas"]["Org"];
             };
             header?: never;
@@ -327,7 +327,7 @@ export interface paths {
         head?: never;
         /**
          * Declare a market
-         * @description Replaces each list that you send and keeps the others. An empty list removes one. The last declaration wins.
+         * @description Replaces each list that you send and keeps the others. Send an empty list to remove one. The last declaration wins.
          */
         patch: operations["declareMarket"];
         trace?: never;
@@ -341,21 +341,21 @@ export interface paths {
         };
         /**
          * List or stream changes
-         * @description Returns every change after a position, exactly once. Use it to keep a copy of the plans up to date. Changes of
-         *     one organisation are in order; changes of different organisations may not be.
+         * @description Returns every change after a position, exactly once. Use it to keep a copy of the plans up to date. Changes are
+         *     ordered within an organization, but not necessarily across organizations.
          *
-         *     - `Accept: application/json` returns a page. `Link` always names the next page; if the page is empty, poll
-         *       again later.
+         *     - `Accept: application/json` returns a page. `Link` always names the next page; if the page is empty, poll again
+         *       later.
          *     - `Accept: text/event-stream` opens a stream of server-sent events. Each `change` event has a `Change` as its
-         *       data. To resume after a disconnect, send the last event id in `Last-Event-ID`.
+         *       data. To resume after a disconnect, send the last event ID in `Last-Event-ID`.
          *
-         *     The stream ends with one of these events, whose data has a `reason`. Continue from the position `since` in it,
-         *     except after `resync`:
+         *     The stream ends with one of these events, whose data includes a `reason`. Except after `resync`, resume from the
+         *     event's `since` position:
          *
-         *     - `resync`: the position is too old. Read all plans again (`exportPlans`), then continue from the `Change-Token`
-         *       of the export.
+         *     - `resync`: the position is too old. Read all plans again (`exportPlans`), then continue from the export's
+         *       `Change-Token`.
          *     - `expired`: the token has expired. Reconnect with a new one.
-         *     - `slow`: the client reads too slowly. Reconnect.
+         *     - `slow`: the client is reading too slowly. Reconnect.
          *     - `stopping`: the server is shutting down. Reconnect.
          */
         get: operations["changes"];
@@ -376,7 +376,7 @@ export interface paths {
         };
         /**
          * Get the pipeline status
-         * @description Shows how many changes are still being indexed, how many failed, and the state of Redis, the message broker and the search index. Use it for monitoring and troubleshooting.
+         * @description Shows how many changes are still being indexed, how many failed, and the state of Redis, the message broker, and the search index. Use it for monitoring and troubleshooting.
          */
         get: operations["getPipeline"];
         put?: never;
@@ -412,7 +412,7 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
-                /** @description The id of the dead letter. */
+                /** @description The ID of the dead letter. */
                 deadLetterId: components["parameters"]["DeadLetterId"];
             };
             cookie?: never;
@@ -426,7 +426,7 @@ export interface paths {
         post?: never;
         /**
          * Drop a dead letter
-         * @description Deletes the message for good, without retrying it. Its plan stays unindexed until it is written again. For the queue `history`, the revision will be missing from the history.
+         * @description Permanently deletes the message without retrying it. Its plan stays unindexed until it is written again. If the message is from the `history` queue, the revision will be missing from the history.
          */
         delete: operations["dropDeadLetter"];
         options?: never;
@@ -439,7 +439,7 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
-                /** @description The id of the dead letter. */
+                /** @description The ID of the dead letter. */
                 deadLetterId: components["parameters"]["DeadLetterId"];
             };
             cookie?: never;
@@ -448,7 +448,7 @@ export interface paths {
         put?: never;
         /**
          * Redrive a dead letter
-         * @description Makes the plan or revision pending again, and removes the message. An old message never restores an old plan: the search consumer indexes the current one. An unreadable message can only be dropped, and is answered 404.
+         * @description Marks the plan or revision as pending again and removes the message. An old message never restores an old plan, because the search consumer always indexes the current one. An unreadable message returns 404 and can only be dropped.
          */
         post: operations["redriveDeadLetter"];
         delete?: never;
@@ -468,7 +468,7 @@ export interface paths {
         put?: never;
         /**
          * Redrive all dead letters
-         * @description Redrives all dead letters whose messages are readable, or those of one queue. See `redriveDeadLetter`.
+         * @description Redrives every dead letter with a readable message, optionally for one queue only. See `redriveDeadLetter`.
          */
         post: operations["redriveDeadLetters"];
         delete?: never;
@@ -488,7 +488,7 @@ export interface paths {
         put?: never;
         /**
          * Rebuild the search index
-         * @description Builds a new search index next to the live one and switches to it when it is complete. Reads, writes and searches continue. Use it after an upgrade that changes the mapping. Only one rebuild can run at a time. Follow it with `getRebuild`.
+         * @description Builds a new search index alongside the live one and switches to it when it is complete. Reads, writes, and searches continue. Use it after an upgrade that changes the mapping. Only one rebuild can run at a time. Track its progress with `getRebuild`.
          */
         post: operations["startRebuild"];
         delete?: never;
@@ -506,7 +506,7 @@ export interface paths {
         };
         /**
          * Get a rebuild
-         * @description Returns the state and progress of a rebuild. The last hundred are kept.
+         * @description Returns the state and progress of a rebuild. The last 100 are kept.
          */
         get: operations["getRebuild"];
         put?: never;
@@ -532,21 +532,21 @@ export interface paths {
          *     result per line, in the same order, while you are still sending. Each line is a separate write: one that fails
          *     does not affect the others.
          *
-         *     - An existing plan that is equal returns 200 `unchanged`, so you can send the same import again.
-         *     - An existing plan that differs returns 409, or is replaced with `existing=replace`.
-         *     - A line `{"revision": 1511222400000000, "plan": {…}}`, as an export has it with `hasRevisions=true`, only
-         *       replaces that revision. If somebody has changed or deleted the plan since, the line returns 412.
-         *     - A line `{"revision": 1511222400000000, "delete": "OBJECT-ID"}` deletes that plan, whatever `existing` says,
-         *       and returns 204 `deleted`; or 412 if somebody has changed the plan since that revision. If there is no such
-         *       plan, it returns 204 `unchanged`.
-         *     - Read the results while sending. The server stops reading lines when you do not.
+         *     - A plan that is identical to the stored one returns 200 `unchanged`, so you can safely repeat an import.
+         *     - A plan that differs from the stored one returns 409, unless you send `existing=replace`.
+         *     - A line `{"revision": 1511222400000000, "plan": {…}}`, as exported with `hasRevisions=true`, replaces only that
+         *       revision. If someone has changed or deleted the plan since, the line returns 412.
+         *     - A line `{"revision": 1511222400000000, "delete": "OBJECT-ID"}` deletes that plan, regardless of `existing`,
+         *       and returns 204 `deleted`. It returns 412 if someone has changed the plan since that revision. If there is no
+         *       such plan, it returns 204 `unchanged`.
+         *     - Read the results while sending. If you stop reading, so does the server.
          *     - Skip blank lines in the response; they keep the connection alive.
-         *     - Add `hasToken=true` to find all plans in a search directly afterwards: the response then ends with a line
+         *     - Add `hasToken=true` to search the plans right after the import. The response then ends with a line
          *       `{"token":"…"}`. Send this token as `Change-Token`.
          *
          *     The import ends early when the store is unavailable or the server shuts down (503), when the token expires
-         *     (401), or when you send nothing for some minutes (408). If the last result has one of these statuses, continue
-         *     from the first line that has it.
+         *     (401), or when you send nothing for several minutes (408). If the last result has one of these statuses,
+         *     continue from the first line that has it.
          */
         post: operations["importPlans"];
         delete?: never;
@@ -564,13 +564,13 @@ export interface paths {
         };
         /**
          * Export plans
-         * @description Streams every plan that the caller may see, one per line (NDJSON), in a form that `importPlans` accepts. Plans
-         *     that change during the export may be left out. For a complete copy, read all changes after the `Change-Token`
-         *     of the response next (`changes`).
+         * @description Streams every plan that the caller can access, one per line (NDJSON), in a form that `importPlans` accepts.
+         *     Plans that change during the export may be left out. For a complete copy, follow up by reading all changes after
+         *     the response's `Change-Token` (`changes`).
          *
-         *     Add `hasMarks=true` to be able to resume: marks between the plans then have a `token`, and the last line has
-         *     `complete`, or `problem` if the export failed. To resume, send the last token as `from`. Without marks, the
-         *     connection breaks if the export fails, which clients and proxies cannot detect with HTTP/1.0.
+         *     Add `hasMarks=true` to make the export resumable. Progress marks between the plans then carry a `token`, and the
+         *     last line has `complete`, or `problem` if the export failed. To resume, send the last token as `from`. Without
+         *     marks, a failed export drops the connection, which HTTP/1.0 clients and proxies cannot tell from a normal end.
          */
         get: operations["exportPlans"];
         put?: never;
@@ -610,7 +610,7 @@ export interface paths {
         };
         /**
          * Check readiness
-         * @description Returns 200 if the process can serve requests. To become ready, it needs Redis. It then stays ready while engines are down, because some requests still work: searches without Redis, and writes without Elasticsearch.
+         * @description Returns 200 if the process can serve requests. To become ready, it needs Redis. It then stays ready during a Redis or Elasticsearch outage, because some requests still work: searches without Redis, and writes without Elasticsearch.
          */
         get: operations["getReadiness"];
         put?: never;
@@ -646,25 +646,25 @@ export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
         /**
-         * @description Unique id of the object in the whole store, at most 128 characters (512 bytes of UTF-8). An id that another plan uses is rejected with 409 `object-owned`; so is, for an hour, an id that another organisation has removed.
+         * @description The object's ID, unique across the store and at most 128 characters (512 bytes of UTF-8). An ID that another plan uses is rejected with 409 `object-owned`, as is an ID that another organization removed within the past hour.
          * @example 12xvxc345ssdsds-508
          */
         ObjectId: string;
         /**
-         * @description An opaque position. Store and send it as it is; do not parse or compare it.
+         * @description An opaque position. Store and send it as is; do not parse or compare it.
          * @example 1511222400000000
          */
         Position: string;
-        /** @description A text of at most 500 characters, as `encodeURIComponent` returns it. Only `%` and what is not ASCII must be encoded. */
+        /** @description Text of up to 500 characters, encoded as by `encodeURIComponent`. Only `%` and non-ASCII characters must be encoded. */
         HeaderText: string;
-        /** @description What the client that made the change has said about it. Nobody has checked it. */
+        /** @description What the client said about its change. Planbase does not verify it. */
         StatedByClient: {
             /**
-             * @description The person for whom it was made.
+             * @description The person the change was made for.
              * @example Joëlle Baker
              */
             onBehalfOf?: string;
-            /** @example The insurer has corrected its price list */
+            /** @example The insurer corrected its rates */
             reason?: string;
         };
         /**
@@ -672,10 +672,10 @@ export interface components {
          * @example "1511222400000000"
          */
         EntityTag: string;
-        /** @description A comma-separated list of entity tags, or `*`. The forms that compressing proxies give to an `ETag` count as the original: `W/"1"` and `"1-gzip"` as `"1"`. */
+        /** @description A comma-separated list of entity tags, or `*`. Tags altered by a compressing proxy match the original: `W/"1"` and `"1-gzip"` both match `"1"`. */
         EntityTags: string;
         /**
-         * @description The organisation that owns the plan. Must be the same in all objects of the plan.
+         * @description The organization that owns the plan. Must be the same in all objects of the plan.
          * @example example.com
          */
         Org: string;
@@ -686,7 +686,7 @@ export interface components {
          */
         Amount: number;
         /**
-         * @description A benefit plan.
+         * @description A health plan, with its cost sharing, benefits, and rates.
          * @example {
          *       "planCostShares": {
          *         "deductible": 2000,
@@ -751,35 +751,35 @@ export interface components {
             planType: string;
             creationDate: components["schemas"]["CalendarDate"];
             /**
-             * @description Name of the plan. Search its words with `planName`, or sort by `planName.keyword`.
+             * @description The plan's marketing name. Search it with `planName`, or sort by `planName.keyword`.
              * @example UHC Gold Standard
              */
             planName?: string;
             /**
-             * @description The insurer.
+             * @description The insurance company that issues the plan.
              * @example UnitedHealthcare
              */
             issuer?: string;
             /** @example 2026 */
             planYear?: number;
-            /** @description First day of the plan. */
+            /** @description The plan's effective date. */
             validFrom?: components["schemas"]["Day"];
-            /** @description Last day of the plan; absent if open. */
+            /** @description The last day the plan is in effect; absent if it has no end date. */
             validTo?: components["schemas"]["Day"];
             state?: components["schemas"]["State"];
             /**
-             * @description Who can buy the plan: `Individual`, `Small Group` or `Large Group`.
+             * @description Who can buy the plan: `Individual` for people who buy their own coverage, or `Small Group` or `Large Group` for employers.
              * @example Individual
              */
             market?: components["schemas"]["Label"];
             /**
-             * @description As CMS writes it, such as `Gold` or `Expanded Bronze`.
+             * @description The plan category as CMS writes it, such as `Gold` or `Expanded Bronze`. It indicates the share of covered costs that the plan pays on average, from about 60% for Bronze to 90% for Platinum.
              * @example Gold
              */
             metalLevel?: components["schemas"]["Label"];
             documents?: components["schemas"]["Documents"];
             attributes?: components["schemas"]["Attributes"];
-            /** @description What the plan costs a month, and where it is sold. One for each rating area, or several if the prices change during the year. */
+            /** @description The plan's monthly rates and where it is sold. One entry per rating area, or several if rates change during the year. */
             premiums?: components["schemas"]["Premium"][];
             /**
              * Format: double
@@ -792,17 +792,17 @@ export interface components {
              * @enum {string}
              */
             offeredTo?: "adults" | "children";
-            /** @description What a member pays for a birth in the network, as the insurer has filed it. */
+            /** @description The member's in-network cost for having a baby, as the insurer filed it. This is one of the three standard coverage examples in a Summary of Benefits and Coverage (SBC). */
             birthCost?: components["schemas"]["Amount"];
-            /** @description The same for a year of care for diabetes. */
+            /** @description The member's cost in the SBC coverage example for a year of managing type 2 diabetes. */
             diabetesCost?: components["schemas"]["Amount"];
-            /** @description The same for the treatment of a simple fracture. */
+            /** @description The member's cost in the SBC coverage example for a simple fracture. */
             fractureCost?: components["schemas"]["Amount"];
-            /** @description The services that the plan covers or excludes, with prices. */
+            /** @description The services that the plan covers or excludes, with their cost sharing. */
             benefits?: components["schemas"]["Benefit"][];
         };
         /**
-         * @description What a plan costs a month in a rating area, before tax credits.
+         * @description A plan's monthly rates in one rating area, before tax credits. A rating area is a region of a state within which a plan's rates do not vary by location.
          * @example {
          *       "ratingArea": 11,
          *       "counties": [
@@ -817,12 +817,12 @@ export interface components {
          *     }
          */
         Premium: {
-            /** @description Its number in the state; 0 if the prices are the same everywhere. */
+            /** @description The rating area's number within the state; 0 if rates are the same everywhere. */
             ratingArea: number;
-            /** @description The counties of the rating area in which the plan is sold everywhere. */
+            /** @description The counties in the rating area where the plan is sold countywide. */
             counties?: components["schemas"]["County"][];
             /**
-             * @description Counties of which only a part belongs to the rating area or has the plan, with the ZIP codes of that part or how they begin.
+             * @description Counties that are only partly in the rating area or the plan's service area, with the ZIP codes or ZIP code prefixes of that part.
              * @example {
              *       "31025": [
              *         "68048",
@@ -833,22 +833,22 @@ export interface components {
             zipCodes?: {
                 [key: string]: string[];
             };
-            /** @description First day of the prices; absent if they hold as long as the plan. */
+            /** @description The first day these rates apply; absent if they apply for as long as the plan does. */
             validFrom?: components["schemas"]["Day"];
-            /** @description Last day of the prices. */
+            /** @description The last day these rates apply. */
             validTo?: components["schemas"]["Day"];
-            /** @description What one person pays a month. */
+            /** @description The monthly rate for one person. */
             prices?: components["schemas"]["AgePrices"];
-            /** @description What one person pays who uses tobacco, if that differs. */
+            /** @description The monthly rate for one person who uses tobacco, if it differs. */
             tobaccoPrices?: components["schemas"]["AgePrices"];
             /** @description Ages whose rate is unknown. They are not quoted, rather than quoted at a younger age's rate. */
             unknownAges?: components["schemas"]["AgeBands"];
             /** @description The same for tobacco rates. */
             unknownTobaccoAges?: components["schemas"]["AgeBands"];
-            /** @description The oldest age at which people can buy the plan, if there is one. */
+            /** @description The oldest age at which a person can buy the plan, if there is a limit. */
             lastAge?: number;
             /**
-             * @description What a whole family pays a month, if the plan has no prices by age.
+             * @description Monthly rates by family tier, for a plan that is not rated by age. Each covers the whole family.
              * @example {
              *       "adult": 28.5,
              *       "couple": 57
@@ -865,10 +865,10 @@ export interface components {
                 coupleAndThreeOrMoreChildren?: components["schemas"]["MonthlyPrice"];
             };
         };
-        /** @description FIPS code of a county. */
+        /** @description A county's five-digit FIPS code. */
         County: string;
         /**
-         * @description Prices by the age from which they hold, until the next one. People up to 14 pay the same, and so do those from 64 on.
+         * @description Monthly rates by age. Each rate applies from its age up to the next age listed. Ages 0 to 14 share one rate, as do ages 64 and older.
          * @example {
          *       "0": 325.37,
          *       "21": 512.4,
@@ -887,7 +887,7 @@ export interface components {
         AgeBands: number[];
         /**
          * Format: double
-         * @description Dollars a month.
+         * @description Dollars per month.
          */
         MonthlyPrice: number;
         /** @description A service that the plan covers, with what the member pays for it. */
@@ -906,12 +906,12 @@ export interface components {
             /** @constant */
             objectType: "service";
             /**
-             * @description Display name. Search its words with `name`, or sort by `name.keyword`.
+             * @description Display name. Search it with `name`, or sort by `name.keyword`.
              * @example Yearly physical
              */
             name: string;
         };
-        /** @description What the member pays. */
+        /** @description Cost sharing: what the member pays for care, apart from the premium. The `deductible` is what the member pays each year before the plan starts to pay, and the `copay` is a fixed amount per service. */
         MemberCostShare: {
             deductible: components["schemas"]["Amount"];
             copay: components["schemas"]["Amount"];
@@ -919,36 +919,36 @@ export interface components {
             objectId: components["schemas"]["ObjectId"];
             /** @constant */
             objectType: "membercostshare";
-            /** @description Deductible of a family. */
+            /** @description The deductible for the whole family. */
             familyDeductible?: components["schemas"]["Amount"];
-            /** @description Separate deductible for drugs: benefits whose `code` has the word `drugs`. If absent, `deductible` includes drugs. */
+            /** @description A separate deductible for prescription drugs, which are the benefits whose `code` contains the word `drugs`. If absent, `deductible` includes drugs. */
             drugDeductible?: components["schemas"]["Amount"];
             familyDrugDeductible?: components["schemas"]["Amount"];
-            /** @description The most that a member pays in a year. */
+            /** @description The out-of-pocket maximum: the most a member pays for covered care in a year, not counting premiums. After that, the plan pays 100%. */
             outOfPocketLimit?: components["schemas"]["Amount"];
             familyOutOfPocketLimit?: components["schemas"]["Amount"];
-            /** @description The deductible of each person in a family, if it differs from `deductible`. Equals `familyDeductible` if the family must meet that first. */
+            /** @description The deductible for each person in a family (the embedded deductible), if it differs from `deductible`. Equals `familyDeductible` if the family must meet that first (an aggregate deductible). */
             familyDeductiblePerPerson?: components["schemas"]["Amount"];
             /** @description The same for `drugDeductible`. */
             familyDrugDeductiblePerPerson?: components["schemas"]["Amount"];
             /** @description The same for `outOfPocketLimit`. */
             familyOutOfPocketLimitPerPerson?: components["schemas"]["Amount"];
-            /** @description The same amounts outside the first network tier. */
+            /** @description The same amounts for other network tiers, such as out of network. */
             otherTiers?: components["schemas"]["PlanTier"][];
         };
         /**
-         * @description US state or territory (USPS).
+         * @description The two-letter postal code of a US state or territory.
          * @example TX
          */
         State: string;
         Label: string;
         /**
-         * @description `in-network-2`, `out-of-network`, `combined` (in and out of network together), or a name of your own.
+         * @description A network tier, which is a group of providers with its own cost sharing: `in-network-2`, `out-of-network`, `combined` (in and out of network together), or a name of your own.
          * @example out-of-network
          */
         Tier: string;
         /**
-         * @description Addresses of documents by kind, such as `sbc` (summary of benefits and coverage), `brochure`, `formulary` and `providerDirectory`.
+         * @description Document URLs by kind, such as `sbc` (Summary of Benefits and Coverage), `brochure`, `formulary` (drug list), and `providerDirectory`.
          * @example {
          *       "sbc": "https://www.example.com/sbc.pdf"
          *     }
@@ -957,7 +957,7 @@ export interface components {
             [key: string]: string;
         };
         /**
-         * @description Your own properties of the plan.
+         * @description Custom properties of the plan.
          * @example {
          *       "hsaEligible": "Yes"
          *     }
@@ -974,14 +974,14 @@ export interface components {
             outOfPocketLimit?: components["schemas"]["Amount"];
             familyOutOfPocketLimit?: components["schemas"]["Amount"];
         };
-        /** @description A service that the plan covers or excludes. Its price applies to the first network tier; `otherTiers` has the others. */
+        /** @description A service that the plan covers or excludes. Its cost sharing applies to the first network tier; see `otherTiers` for the rest. */
         Benefit: {
             _org: components["schemas"]["Org"];
             objectId: components["schemas"]["ObjectId"];
             /** @constant */
             objectType: "benefit";
             /**
-             * @description The same for this service in every plan.
+             * @description Identifies the service. The code is the same in every plan.
              * @example primary-care
              */
             code?: string;
@@ -991,7 +991,7 @@ export interface components {
              */
             name: string;
             covered: boolean;
-            /** @description Fixed amount that the member pays. 0 only if the service is free, at least after the deductible. */
+            /** @description The fixed amount that the member pays. 0 only if there is no charge, or no charge after the deductible. */
             copay?: components["schemas"]["Amount"];
             coinsurance?: components["schemas"]["Coinsurance"];
             per?: components["schemas"]["Per"];
@@ -999,7 +999,7 @@ export interface components {
             text?: components["schemas"]["PriceText"];
             otherTiers?: components["schemas"]["BenefitTier"][];
             /**
-             * @description How much of the service is covered.
+             * @description A quantity limit on coverage, such as 30 visits per year.
              * @example {
              *       "quantity": 30,
              *       "unit": "visit",
@@ -1012,18 +1012,18 @@ export interface components {
                 unit: string;
                 period: string;
             };
-            /** @description A member's first visits of the year that are at no charge. */
+            /** @description How many of a member's first visits each year are at no charge. */
             freeVisits?: number;
-            /** @description The visits after those that cost only the copay, before deductible and coinsurance begin. */
+            /** @description How many visits after `freeVisits` cost only the copay, before the deductible and coinsurance apply. */
             copayVisits?: number;
-            /** @description The most days of one stay for which a copay per day is charged. */
+            /** @description The maximum number of days per stay for which a daily copay is charged. */
             maxCopayDays?: number;
             /**
              * Format: double
-             * @description The most coinsurance for one service or prescription, in dollars.
+             * @description The maximum coinsurance per service or prescription, in dollars.
              */
             maxCoinsurance?: number;
-            /** @description Whether what a member pays in network does not count toward the out-of-pocket maximum. */
+            /** @description True if what the member pays in network does not count toward the out-of-pocket maximum. */
             isExcludedFromOutOfPocketLimit?: boolean;
             exclusions?: string;
             notes?: string;
@@ -1038,21 +1038,21 @@ export interface components {
         };
         /**
          * Format: double
-         * @description Share of the price that the member pays; 0.25 is 25 %.
+         * @description The member's share of the allowed amount, which is the price that the plan has agreed to for a service. 0.25 means 25%.
          * @example 0.25
          */
         Coinsurance: number;
         /**
-         * @description What one copay is for. Absent if the source does not say.
+         * @description The unit that the copay is charged for. Absent if the source does not say.
          * @enum {string}
          */
         Per: "visit" | "day" | "stay" | "prescription";
         /**
-         * @description `no`: the deductible does not apply. `first`: the member pays the full price until the deductible is met, then this price. `also`: the member pays the copay, and the rest of the price counts towards the deductible.
+         * @description `no`: the deductible does not apply. `first`: the member pays the full cost until the deductible is met, and then the copay or coinsurance. `also`: the member pays the copay, and the rest of the cost counts toward the deductible.
          * @enum {string}
          */
         DeductibleApplies: "no" | "first" | "also";
-        /** @description The price as the source writes it, word for word. */
+        /** @description The cost sharing exactly as the source words it. */
         PriceText: string;
         /**
          * @description A valid date as `MM-dd-yyyy` or `yyyy-MM-dd`. Returned as sent.
@@ -1074,7 +1074,7 @@ export interface components {
             [key: string]: unknown;
         };
         /**
-         * @description JSON Merge Patch (RFC 7396). Null removes a property. A list replaces the whole one.
+         * @description JSON Merge Patch (RFC 7396). Null removes a property. A list replaces the entire stored list.
          * @example {
          *       "planType": "outOfNetwork"
          *     }
@@ -1180,12 +1180,12 @@ export interface components {
         };
         /** @description The last line of the response to an import. Only with `hasToken=true`. */
         ImportToken: {
-            /** @description The `Change-Token` of the import: it covers every line that was written, or was `unchanged`. */
+            /** @description The import's `Change-Token`. It covers every line that was written or `unchanged`. */
             token: components["schemas"]["Position"];
         };
         /** @description A line of an export. */
         ExportLine: components["schemas"]["Plan"] | components["schemas"]["PlanAtRevision"] | components["schemas"]["ExportMark"];
-        /** @description A plan and its revision. Exports have it only with `hasRevisions=true`. */
+        /** @description A plan and its revision. Exports use this form only with `hasRevisions=true`. */
         PlanAtRevision: {
             /**
              * Format: int64
@@ -1238,7 +1238,7 @@ export interface components {
             /** @description Why the index rejected the plan. */
             reason?: string;
             timeline?: components["schemas"]["Timeline"];
-            /** @description The trace id (W3C Trace Context) of the request that wrote the latest revision. */
+            /** @description The trace ID (W3C Trace Context) of the request that wrote the latest revision. */
             traceId?: string;
         };
         /** @description When the latest revision reached each stage. Stages that it has not reached, or whose time is unknown, are absent. */
@@ -1271,7 +1271,7 @@ export interface components {
         };
         /**
          * Format: int64
-         * @description Increases with every write of an organisation. Do not compare revisions of different organisations.
+         * @description Increases with every write in an organization. Do not compare revisions across organizations.
          * @example 1511222400000000
          */
         RevisionNumber: number;
@@ -1292,29 +1292,29 @@ export interface components {
          *     }
          */
         MarketDeclaration: {
-            /** @description All individual silver and dental plans on the exchange, grouped by the counties in which they are sold. */
+            /** @description All individual silver and dental plans on the exchange, grouped by the counties where they are sold. The benchmark premium for the tax credit is calculated from these. */
             benchmarkPlans?: {
                 /** @enum {string} */
                 kind: "silver" | "dental";
-                /** @description Absent for every county of the state. */
+                /** @description Omit for all counties in the state. */
                 counties?: components["schemas"]["County"][];
                 objectIds: components["schemas"]["ObjectId"][];
             }[];
-            /** @description The counties of each ZIP code. */
+            /** @description The counties that each ZIP code is in. */
             zipCodes?: {
                 zipCode: string;
                 counties: components["schemas"]["County"][];
             }[];
-            /** @description The successors of the previous year's plans, by HIOS plan id without the variant. */
+            /** @description The plans that the previous year's plans renew into, by HIOS plan ID (the 14-character federal ID, without the variant). */
             crosswalk?: {
                 from: string;
                 /** @description Absent if the plan has no successor. */
                 to?: string;
-                /** @description `ReasonForCrosswalk` of the Plan ID Crosswalk. */
+                /** @description The `ReasonForCrosswalk` code from the CMS Plan ID Crosswalk. */
                 reason?: number;
-                /** @description Absent for every county of the state. */
+                /** @description Omit for all counties in the state. */
                 counties?: components["schemas"]["County"][];
-                /** @description Absent for whole counties. */
+                /** @description Omit for entire counties. */
                 zipCodes?: string[];
             }[];
         };
@@ -1322,7 +1322,7 @@ export interface components {
         QuoteRequest: {
             /** @description Defaults to the year of `effectiveDate`, or else to the newest year with plans in the county. */
             planYear?: number;
-            /** @description The first day of coverage. Without it, each plan's first rates of the year apply. */
+            /** @description The first day of coverage. Without it, each plan's earliest rates for the year apply. */
             effectiveDate?: components["schemas"]["Day"];
             county?: components["schemas"]["County"];
             zipCode?: string;
@@ -1330,7 +1330,7 @@ export interface components {
             org?: components["schemas"]["Org"];
             /**
              * Format: double
-             * @description The household's expected modified adjusted gross income for the year, in dollars. Without it, no credit is calculated.
+             * @description The household's expected modified adjusted gross income (MAGI) for the year, in dollars. Without it, no credit is calculated.
              */
             income?: number;
             /** @description Everyone on the tax return, including people who are not listed. Defaults to the number of `people`. */
@@ -1340,7 +1340,7 @@ export interface components {
             benchmark?: components["schemas"]["MonthlyPrice"];
             /** @description The monthly tax credit, if you know it. Add `income` to get cost-sharing reductions, too. */
             credit?: components["schemas"]["MonthlyPrice"];
-            /** @description Includes catastrophic plans even if someone is 30 or older. */
+            /** @description Whether the household has a hardship or affordability exemption. If so, the quote includes catastrophic plans even if someone is 30 or older. */
             hasCatastrophicExemption?: boolean;
             /**
              * @description Defaults to `medical`.
@@ -1363,7 +1363,7 @@ export interface components {
                 metalLevel?: components["schemas"]["Words"][];
                 planType?: components["schemas"]["Words"][];
                 issuer?: components["schemas"]["Words"][];
-                /** @description The id of any variant selects the plan. */
+                /** @description The ID of any variant selects the plan. */
                 objectId?: components["schemas"]["ObjectId"][];
                 deductibleMax?: components["schemas"]["Dollars"];
                 netPremiumMax?: components["schemas"]["Dollars"];
@@ -1381,13 +1381,13 @@ export interface components {
             sort?: "netPremium" | "premium" | "yearlyCost" | "worstCase" | "deductible" | "outOfPocketLimit";
             /** @description How many items to skip. */
             offset?: number;
-            /** @description The most items to return. Defaults to 20. */
+            /** @description Maximum number of items to return. Defaults to 20. */
             limit?: number;
             /** @description `careYears` also adds `defaultPrices`. */
             include?: ("facets" | "careYears")[];
         };
         QuotePerson: {
-            /** @description On the first day of coverage. */
+            /** @description Age on the first day of coverage. */
             age: number;
             usesTobacco?: boolean;
             /** @description A member of a federally recognized tribe or an Alaska Native corporation shareholder. */
@@ -1397,7 +1397,7 @@ export interface components {
              * @enum {string}
              */
             relationship?: "self" | "spouse" | "dependent";
-            /** @description Overrides the guess from age and income. Use `none` to quote this person in any case. */
+            /** @description Overrides the estimate based on age and income. Use `none` to quote this person regardless. */
             program?: components["schemas"]["Program"];
             careYear?: components["schemas"]["CareYearName"];
             /** @description Expected care, in addition to `careYear`. At most 100 entries for all people together. */
@@ -1409,15 +1409,15 @@ export interface components {
          */
         Program: "none" | "medicaid" | "medicaid-or-chip" | "medicare" | "state-program";
         /**
-         * @description A named year of care. `"include": ["careYears"]` shows what each contains.
+         * @description A preset year of care. `"include": ["careYears"]` shows what each one contains.
          * @enum {string}
          */
         CareYearName: "low" | "medium" | "high" | "diabetes" | "birth";
         Care: {
             service: components["schemas"]["ServiceCode"];
-            /** @description Visits, stays or prescriptions in the year. Defaults to 1. */
+            /** @description Visits, stays, or prescriptions in the year. Defaults to 1. */
             count?: number;
-            /** @description The length of each stay, for copays per day. Defaults to 1. */
+            /** @description The length of each stay, for daily copays. Defaults to 1. */
             days?: number;
             /**
              * Format: double
@@ -1449,7 +1449,7 @@ export interface components {
             /** @description True if no ZIP code was sent, and plans or rates differ within the county. */
             needsZipCode: boolean;
             subsidy?: components["schemas"]["Subsidy"];
-            /** @description In the order of the request. */
+            /** @description In the same order as in the request. */
             people: {
                 program: components["schemas"]["Program"];
                 /** @description Whether premiums and care include this person. */
@@ -1476,7 +1476,7 @@ export interface components {
             }[];
             /** Format: int32 */
             leftOutTotal: number;
-            /** @description Plans by value. Each count ignores the filter on its own property. */
+            /** @description Plan counts by value. Each count ignores the filter on its own property. */
             facets?: {
                 metalLevel: components["schemas"]["FacetValues"];
                 planType: components["schemas"]["FacetValues"];
@@ -1484,7 +1484,7 @@ export interface components {
                 /** @description The yes-or-no filters, such as `isHsaEligible`. */
                 features: components["schemas"]["FacetValues"];
             };
-            /** @description The named years of care. Edit a list and send it as a person's `care`. */
+            /** @description The preset years of care. You can edit a list and send it as a person's `care`. */
             careYears?: {
                 name: string;
                 label: string;
@@ -1498,7 +1498,7 @@ export interface components {
             assumptions: components["schemas"]["Note"][];
             disclaimer: string;
         };
-        /** @description The premium tax credit. Only for individual medical plans, and only if the request has `income` or `credit`. */
+        /** @description The premium tax credit, a federal subsidy that lowers the monthly premium. Only for individual medical plans, and only if the request has `income` or `credit`. */
         Subsidy: {
             /**
              * @description Unless it is `estimated`, plans are shown at full price.
@@ -1510,7 +1510,7 @@ export interface components {
              * @enum {string}
              */
             reason?: "undeclared-market" | "missing-plan" | "no-silver-plan" | "no-dental-plan" | "needs-zip-code" | "unknown-rate" | "unknown-ehb-share" | "unknown-child-dental";
-            /** @description The result, in words for the shopper. */
+            /** @description The result, worded for the shopper. */
             detail: string;
             /** @description The monthly credit. Absent if it is unknown. */
             credit?: components["schemas"]["Dollars"];
@@ -1531,19 +1531,19 @@ export interface components {
             povertyLine?: components["schemas"]["Dollars"];
             /**
              * Format: int32
-             * @description Income as a percentage of the poverty line, without decimals.
+             * @description Income as a whole-number percentage of the federal poverty level.
              */
             povertyPercent?: number;
             /**
              * Format: double
-             * @description The percentage of its income that the household is expected to pay.
+             * @description The percentage of income that the household is expected to pay for the benchmark plan.
              * @example 6.6
              */
             applicablePercentage?: number;
             yearlyContribution?: components["schemas"]["Dollars"];
             monthlyContribution?: components["schemas"]["Dollars"];
             /**
-             * @description The variant of silver plans that the household gets.
+             * @description The silver plan variant that the household qualifies for. Variants `02` to `06` have cost-sharing reductions, such as a lower deductible.
              * @example 06
              */
             silverVariant: string;
@@ -1555,9 +1555,9 @@ export interface components {
                 source: string;
             }[];
         };
-        /** @description A plan for this household. Whatever is unknown is absent, never 0. */
+        /** @description A plan for this household. Unknown values are omitted, never reported as 0. */
         QuoteItem: {
-            /** @description The variant that this household gets. */
+            /** @description The ID of the variant that this household qualifies for. */
             objectId: string;
             planName?: string;
             issuer?: string;
@@ -1569,7 +1569,7 @@ export interface components {
             variantLabel?: string;
             /** @description The monthly premium before the credit. */
             premium: components["schemas"]["Dollars"];
-            /** @description The part of the monthly credit that this plan gets. */
+            /** @description The part of the monthly credit that applies to this plan. */
             credit: components["schemas"]["Dollars"];
             /** @description The monthly premium after the credit. */
             netPremium: components["schemas"]["Dollars"];
@@ -1585,27 +1585,27 @@ export interface components {
             yearlyCost?: components["schemas"]["Dollars"];
             /** @description 12 net premiums plus the out-of-pocket maximum. Care that does not count toward that maximum is extra. */
             worstCase?: components["schemas"]["Dollars"];
-            /** @description The individual deductible for one person, or the family deductible for more. */
+            /** @description The individual deductible for one person, or the family deductible for two or more. */
             deductible?: components["schemas"]["Dollars"];
-            /** @description The deductible of each member of a family. */
+            /** @description The deductible for each family member. */
             deductiblePerPerson?: components["schemas"]["Dollars"];
             /** @description The separate deductible for drugs, if there is one. */
             drugDeductible?: components["schemas"]["Dollars"];
             drugDeductiblePerPerson?: components["schemas"]["Dollars"];
-            /** @description The out-of-pocket maximum for one person, or the family maximum for more. */
+            /** @description The individual out-of-pocket maximum for one person, or the family maximum for two or more. */
             outOfPocketLimit?: components["schemas"]["Dollars"];
             outOfPocketLimitPerPerson?: components["schemas"]["Dollars"];
             isHsaEligible?: boolean;
-            /** @description Whether the plan follows a standardized design of CMS. */
+            /** @description Whether this is a standardized plan, whose cost sharing is set by CMS. */
             isStandardized: boolean;
             /** @description Whether seeing a specialist requires a referral. */
             needsReferral?: boolean;
-            /** @description Whether checkups, basic and major dental care for children are all covered. */
+            /** @description Whether the plan covers checkups, basic dental care, and major dental care for children. */
             hasChildDental?: boolean;
             /** @description The same for adults. */
             hasAdultDental: boolean;
             documents?: components["schemas"]["Documents"];
-            /** @description In-network cost sharing for the requested `services`, with the properties of a `Benefit`. Without `covered`, the plan does not list the service. */
+            /** @description In-network cost sharing for the requested `services`, with the properties of a `Benefit`. If `covered` is absent, the plan does not list the service. */
             services?: {
                 service: string;
                 covered?: boolean;
@@ -1639,17 +1639,17 @@ export interface components {
             cursor?: components["schemas"]["NextCursor"];
             /**
              * Format: int64
-             * @description The number of all matching plans. Only with `include=total`.
+             * @description The total number of matching plans. Only with `include=total`.
              */
             total?: number;
             /**
-             * @description Only if no plan matches: the parameters that match none even alone. If it is empty, each matches some plans, but no plan matches all. `org` means that the organisation has no plans.
+             * @description Present only if no plan matches. Lists the parameters that match no plans even on their own. If it is empty, each parameter matches some plans, but no plan matches them all. `org` means that the organization has no plans.
              * @example [
              *       "service"
              *     ]
              */
             unmatched?: string[];
-            /** @description True on the first page of a `county` without `zipCode` if some plans are sold only in a part of it, or at other prices there. */
+            /** @description True on the first page if you sent `county` without `zipCode`, and some plans are sold in only part of the county or have rates that vary within it. */
             needsZipCode?: boolean;
             /** @description The most frequent values by field. Only with `facets`. */
             facets?: {
@@ -1661,7 +1661,7 @@ export interface components {
                 planType?: components["schemas"]["FacetValues"];
             };
         };
-        /** @description The `cursor` of the next page, for the otherwise unchanged request. Absent on the last page. */
+        /** @description The `cursor` for the next page. Send it with the same request. Absent on the last page. */
         NextCursor: string;
         FacetValues: {
             /** @example Gold */
@@ -1688,7 +1688,7 @@ export interface components {
             county: components["schemas"]["County"];
             name: string;
             state: string;
-            /** @description The city that matched, or that of the ZIP code. */
+            /** @description The city that matched, or the ZIP code's city. */
             city?: string;
             /** @description Present if the text matched as a ZIP code, not as a FIPS code. */
             zipCode?: string;
@@ -1708,14 +1708,14 @@ export interface components {
              *     ]
              */
             planTypes: string[];
-            /** @description Only with `include=meant`. List the plans that cover one by its code in `service`, or without a code by `serviceName`. */
+            /** @description Only with `include=meant`. To list the plans that cover a service, pass its code as `service`, or its name as `serviceName` if it has no code. */
             services?: {
                 /** @example primary-care */
                 code?: string;
                 /** @example Primary care visit */
                 name: string;
             }[];
-            /** @description Only with `include=meant`. Names of plans that `q` finds by their name, insurer or id. */
+            /** @description Only with `include=meant`. Names of plans that `q` finds by their name, insurer or ID. */
             planNames?: string[];
         };
         PlanSummary: {
@@ -1740,19 +1740,19 @@ export interface components {
             deductible?: components["schemas"]["Amount"];
             /** @description Only if the list is sorted by it. */
             outOfPocketLimit?: components["schemas"]["Amount"];
-            /** @description The copay of the selected service. Only if the list is sorted by it, and the service has one. The next two say what else the member pays. */
+            /** @description The copay for the selected service. Only if the list is sorted by it and the service has one. `coinsurance` and `deductibleApplies` show what else the member pays. */
             serviceCopay?: components["schemas"]["Amount"];
-            /** @description The share of the price that the member pays for this service, in addition to a copay. Only with this sort. */
+            /** @description The member's share of the cost of this service, in addition to any copay. Only when sorted by `serviceCopay`. */
             coinsurance?: components["schemas"]["Coinsurance"];
-            /** @description Whether the member pays the deductible before this price. Absent if the source does not say. Only with this sort. */
+            /** @description Whether the member must meet the deductible first. Absent if the source does not say. Only when sorted by `serviceCopay`. */
             deductibleApplies?: components["schemas"]["DeductibleApplies"];
-            /** @description What the people of `age` and `tobaccoAge` pay a month, before tax credits. */
+            /** @description The monthly premium for the people in `age` and `tobaccoAge`, before tax credits. */
             premium?: components["schemas"]["Amount"];
-            /** @description Twelve premiums. Like the next two, only with `age`. */
+            /** @description 12 monthly premiums. Like `yearWithDiabetes` and `yearAtMost`, present only with `age`. */
             yearWithoutCare?: components["schemas"]["Amount"];
-            /** @description Twelve premiums, and the `diabetesCost` of one person. */
+            /** @description 12 monthly premiums plus one person's `diabetesCost`. */
             yearWithDiabetes?: components["schemas"]["Amount"];
-            /** @description Twelve premiums, and the most that the member or the family pays for care in the network. */
+            /** @description The worst case, which is 12 monthly premiums plus the individual or family in-network out-of-pocket maximum. */
             yearAtMost?: components["schemas"]["Amount"];
             /** @description Only with `include=plan`. */
             plan?: components["schemas"]["Plan"];
@@ -1792,7 +1792,7 @@ export interface components {
             from: components["schemas"]["PlanState"];
             to: components["schemas"]["PlanState"];
             changes: components["schemas"]["ValueChange"][];
-            /** @description Whether `changes` lists all changes. It has at most 1 000. */
+            /** @description Whether `changes` is complete. It holds at most 1,000 changes. */
             isComplete: boolean;
         };
         /** @description What was compared. */
@@ -1809,7 +1809,7 @@ export interface components {
          *     }
          */
         ValueChange: {
-            /** @description Like a JSON Pointer, but items of a list have a name instead of an index: the `code` of a benefit, the `objectId` of a service, the `tier` of a price. Between two plans, the name of a service, and of a benefit without a code. */
+            /** @description Like a JSON Pointer, except that list items are identified by name instead of index: a benefit by its `code`, a service by its `objectId`, and a network tier by its `tier`. When two plans are compared, services and benefits without a code are identified by their `name`. */
             path: string;
             /** @description The earlier value. */
             from?: unknown;
@@ -1817,13 +1817,13 @@ export interface components {
             to?: unknown;
         };
         /**
-         * @description The kind of write. `repair` is made by Planbase itself after Redis was restored from a backup; it does not change the plan.
+         * @description The kind of write. Planbase itself writes a `repair` after Redis is restored from a backup; it does not change the plan.
          * @enum {string}
          */
         RevisionOperation: "create" | "replace" | "patch" | "delete" | "repair";
         /** @description The subject (`sub`) of the token that made the change. */
         Actor: string;
-        /** @description The organisation that owned the plan; empty if unknown. */
+        /** @description The organization that owned the plan; empty if unknown. */
         RevisionOrg: string;
         Pipeline: {
             /** Format: date-time */
@@ -1832,7 +1832,7 @@ export interface components {
             store: {
                 /** @description Absent until a consumer has started. */
                 id?: string;
-                /** @description Why this process is not ready: Redis and Elasticsearch belong to different stores. Says how to fix it. */
+                /** @description Why this process is not ready: Redis and Elasticsearch belong to different stores. Includes how to fix it. */
                 refusal?: string;
             };
             /** @description The name of the live search index. Absent until a consumer has created one. */
@@ -1857,27 +1857,27 @@ export interface components {
                 /** Format: date-time */
                 newestAt?: string;
             };
-            /** @description The memory of Redis. */
+            /** @description Redis memory usage. */
             memory: {
                 /** Format: int64 */
                 usedBytes: number;
                 /**
                  * Format: int64
-                 * @description The setting `maxmemory`; absent if there is no limit. Above 90 % of it, creates and updates that make a plan larger return 503. Delete plans or raise the limit.
+                 * @description The `maxmemory` setting; absent if there is no limit. Above 90% of it, creates and updates that make a plan larger return 503. Delete plans or raise the limit.
                  */
                 limitBytes?: number;
-                /** @description Which writes are rejected because memory is short, and how to prevent it. */
+                /** @description Which writes are rejected because memory is low, and how to prevent it. */
                 warnings: string[];
             };
             /** @description Redis settings that decide whether writes survive a crash. */
             durability: {
-                /** @description The setting `maxmemory-policy`. Must be `noeviction`. */
+                /** @description The `maxmemory-policy` setting. Must be `noeviction`. */
                 evictionPolicy: string;
                 /** @description Whether the append-only file is enabled. */
                 appendOnly: boolean;
-                /** @description The setting `appendfsync`; absent if Redis does not allow `CONFIG GET`. */
+                /** @description The `appendfsync` setting; absent if Redis does not allow `CONFIG GET`. */
                 fsync?: string;
-                /** @description The replicas of Redis; absent if writes do not wait for any. */
+                /** @description Redis replicas; absent if writes do not wait for any. */
                 replicas?: {
                     /**
                      * Format: int64
@@ -1903,7 +1903,7 @@ export interface components {
                 /** @description Clocks that differ by more than five seconds, or revisions that are ahead of the clock. */
                 warnings: string[];
             };
-            /** @description Settings that must be equal in all processes. */
+            /** @description Settings that must be the same in all processes. */
             settings: {
                 /** @description Settings that differ, and how to fix them. */
                 warnings: string[];
@@ -1936,7 +1936,7 @@ export interface components {
                     name: string;
                     /**
                      * Format: int64
-                     * @description Messages waiting for delivery. Each announces up to 100 changes. For `history`, the pending revisions.
+                     * @description Messages waiting for delivery. Each announces up to 100 changes. For `history`, the number of pending revisions.
                      */
                     messages: number;
                 }[];
@@ -1954,13 +1954,13 @@ export interface components {
                 bytes: number;
                 /**
                  * Format: int64
-                 * @description Always 0, because redriven messages are removed at once.
+                 * @description Always 0, because redriven messages are removed immediately.
                  */
                 redriving: number;
             };
-            /** @description Parts of processes that are waiting for a dependency, such as a consumer without Elasticsearch. They resume by themselves. */
+            /** @description Parts of processes that are waiting for a dependency, such as a consumer without Elasticsearch. They resume automatically. */
             pauses: {
-                /** @description Host name and process id. */
+                /** @description Host name and process ID. */
                 process: string;
                 /** @description The part that is paused. */
                 part: string;
@@ -1974,7 +1974,7 @@ export interface components {
                  */
                 seenAt: string;
             }[];
-            /** @description Present after the history index was deleted, until the command `audit --repair --history` finds no differences. */
+            /** @description Present after the history index was deleted, until `audit --repair --history` finds no differences. */
             historyLost?: {
                 /**
                  * Format: date-time
@@ -1987,7 +1987,7 @@ export interface components {
                  */
                 before: string;
             };
-            /** @description Changes that others made to the search index. Planbase finds and repairs them. Absent before the first check. */
+            /** @description Changes made to the search index outside Planbase. Planbase finds and repairs them. Absent before the first check. */
             drift?: {
                 /** Format: date-time */
                 observedAt: string;
@@ -2003,7 +2003,7 @@ export interface components {
                 plans: number;
                 /**
                  * Format: int64
-                 * @description Documents that others have written.
+                 * @description Documents written outside Planbase.
                  */
                 documents: number;
                 /**
@@ -2053,7 +2053,7 @@ export interface components {
             requestedAt: string;
             /**
              * Format: date-time
-             * @description Since when writes also go to the new index.
+             * @description When writes began going to the new index as well.
              */
             beganAt?: string;
             /** Format: date-time */
@@ -2066,11 +2066,11 @@ export interface components {
             /** @description Why the rebuild did not finish. */
             reason?: string;
             plans: components["schemas"]["RebuildProgress"];
-            /** @description Plans that the new index rejects although the live one has them. The rebuild fails if any are left at the end. Correct each plan and write it again. */
+            /** @description Plans that the new index rejects even though the live one has them. The rebuild fails if any are left at the end. Correct each plan and write it again. */
             rejections: {
                 /** Format: int64 */
                 count: number;
-                /** @description Whether all rejected plans are listed. If there are more than a hundred, the rebuild fails at once. */
+                /** @description Whether all rejected plans are listed. If there are more than 100, the rebuild fails immediately. */
                 isComplete: boolean;
                 items: {
                     objectId: components["schemas"]["ObjectId"];
@@ -2100,12 +2100,12 @@ export interface components {
             oldestAgeSeconds?: number;
         };
         /**
-         * @description Identifies the message. The same message of the same queue always has the same id.
+         * @description Identifies the message. The same message from the same queue always has the same ID.
          * @example 2c26b46b68ffc68ff99b453c1d304134
          */
         DeadLetterId: string;
         /**
-         * @description Whether the search index or the history has rejected the change.
+         * @description Which one rejected the change: the search index or the history.
          * @example search
          * @enum {string}
          */
@@ -2222,7 +2222,7 @@ export interface components {
         Changes: {
             items: components["schemas"]["Change"][];
         };
-        /** @description A change of one plan. */
+        /** @description A change to one plan. */
         Change: {
             position: components["schemas"]["Position"];
             revision: components["schemas"]["RevisionNumber"];
@@ -2247,7 +2247,7 @@ export interface components {
             plan: components["schemas"]["Plan"] | null;
         };
         /**
-         * @description A search in a subset of the Elasticsearch query DSL. Limits: 8 levels of clauses, 100 clauses, 1000 values in `terms` and `ids`, 1000 characters of search text (multiplied by the number of fields in `multi_match`), and 5000 aggregation buckets.
+         * @description A search in a subset of the Elasticsearch query DSL. Limits: 8 levels of clauses, 100 clauses, 1,000 values in `terms` and `ids`, 1,000 characters of search text (multiplied by the number of fields in `multi_match`), and 5,000 aggregation buckets.
          * @example {
          *       "query": {
          *         "match": {
@@ -2258,18 +2258,18 @@ export interface components {
          */
         SearchRequest: {
             query?: components["schemas"]["SearchQuery"];
-            /** @description Maximum number of hits. By default 10. */
+            /** @description Maximum number of hits. Defaults to 10. */
             size?: number;
             sort?: components["schemas"]["SearchSort"];
             aggs?: components["schemas"]["SearchAggregations"];
             highlight?: components["schemas"]["SearchHighlight"];
             _source?: components["schemas"]["SearchSource"];
-            /** @description Whether to count all hits, or the number up to which to count them. By default 10000. */
+            /** @description Whether to count all hits, or the number up to which to count them. Defaults to 10,000. */
             track_total_hits?: boolean | number;
-            /** @description Whether to return a `cursor` for the next page. By default false. All pages show the index as it was at the first request. */
+            /** @description Whether to return a `cursor` for the next page. Defaults to false. All pages show the index as of the first request. */
             paged?: boolean;
             /**
-             * @description The `cursor` of the previous page. Send it with the otherwise unchanged request within five minutes of the first page. Aggregations are returned on the first page only.
+             * @description The `cursor` from the previous page. Send it with the same request within five minutes of the first page. Aggregations are returned on the first page only.
              * @example eyJvcGFxdWUiOnRydWV9
              */
             cursor?: string;
@@ -2302,7 +2302,7 @@ export interface components {
          * @example 2
          */
         Boost: number;
-        /** @description Matches a text by its words, or any other field by its value. */
+        /** @description Matches a text field by its words, or any other field by its value. */
         MatchClause: {
             _id?: components["schemas"]["MatchWhole"];
             planId?: components["schemas"]["MatchWhole"];
@@ -2344,7 +2344,7 @@ export interface components {
         MatchWordsOptions: {
             query: components["schemas"]["SearchText"];
             /**
-             * @description By default `or`.
+             * @description Defaults to `or`.
              * @enum {string}
              */
             operator?: "or" | "and";
@@ -2374,7 +2374,7 @@ export interface components {
             query: boolean;
             boost?: components["schemas"]["Boost"];
         };
-        /** @description Matches words that follow each other. */
+        /** @description Matches consecutive words. */
         MatchPhraseClause: {
             planName?: components["schemas"]["MatchPhrase"];
             name?: components["schemas"]["MatchPhrase"];
@@ -2382,7 +2382,7 @@ export interface components {
         MatchPhrase: string | components["schemas"]["MatchPhraseOptions"];
         MatchPhraseOptions: {
             query: components["schemas"]["SearchText"];
-            /** @description By default 0. */
+            /** @description Defaults to 0. */
             slop?: number;
             boost?: components["schemas"]["Boost"];
         };
@@ -2391,12 +2391,12 @@ export interface components {
             query: components["schemas"]["SearchText"];
             fields: components["schemas"]["WordsField"][];
             /**
-             * @description By default `best_fields`.
+             * @description Defaults to `best_fields`.
              * @enum {string}
              */
             type?: "best_fields" | "most_fields" | "phrase";
             /**
-             * @description By default `or`.
+             * @description Defaults to `or`.
              * @enum {string}
              */
             operator?: "or" | "and";
@@ -2603,7 +2603,7 @@ export interface components {
             type: components["schemas"]["ChildRelation"];
             query: components["schemas"]["SearchQuery"];
             /**
-             * @description By default `none`.
+             * @description Defaults to `none`.
              * @enum {string}
              */
             score_mode?: "none" | "avg" | "sum" | "max" | "min";
@@ -2618,7 +2618,7 @@ export interface components {
         HasParentClause: {
             parent_type: components["schemas"]["ParentRelation"];
             query: components["schemas"]["SearchQuery"];
-            /** @description Whether to use the score of the parent. By default false. */
+            /** @description Whether to use the score of the parent. Defaults to false. */
             score?: boolean;
             inner_hits?: components["schemas"]["SearchInnerHits"];
             boost?: components["schemas"]["Boost"];
@@ -2633,10 +2633,10 @@ export interface components {
         MatchAllClause: {
             boost?: components["schemas"]["Boost"];
         };
-        /** @description Returns the matching children or parent with each hit. In nested joins, the outer join needs `inner_hits` too. Hits and inner hits together are limited to 1000. */
+        /** @description Returns the matching children or parent with each hit. In nested joins, the outer join needs `inner_hits` too. Hits and inner hits together are limited to 1,000. */
         SearchInnerHits: {
             name?: components["schemas"]["SearchName"];
-            /** @description By default 3. */
+            /** @description Defaults to 3. */
             size?: number;
             sort?: components["schemas"]["SearchSort"];
             highlight?: components["schemas"]["SearchHighlight"];
@@ -2647,7 +2647,7 @@ export interface components {
          * @example services
          */
         SearchName: string;
-        /** @description Sort criteria, the most important first. Ties are sorted by `objectId`. */
+        /** @description Sort criteria, in order of priority. Ties are sorted by `objectId`. */
         SearchSort: (components["schemas"]["SortField"] | components["schemas"]["SortClause"])[];
         /**
          * @description A field to sort by.
@@ -2695,7 +2695,7 @@ export interface components {
             /** @enum {string} */
             order: "asc" | "desc";
             /**
-             * @description Where to put documents without the field. By default `_last`.
+             * @description Where to put documents without the field. Defaults to `_last`.
              * @enum {string}
              */
             missing?: "_first" | "_last";
@@ -2752,13 +2752,13 @@ export interface components {
          * @enum {string}
          */
         ChildRelation: "planCostShare" | "linkedPlanService" | "linkedService" | "planserviceCostShare" | "benefit" | "planCostShares" | "linkedPlanServices" | "planserviceCostShares" | "benefits";
-        /** @description Returns the matching parts of texts, with tags around the matches. */
+        /** @description Returns the matching text fragments, with tags around the matches. */
         SearchHighlight: {
             fields: components["schemas"]["HighlightFields"];
             pre_tags?: components["schemas"]["HighlightTags"];
             post_tags?: components["schemas"]["HighlightTags"];
             /**
-             * @description `html` escapes the text around the tags. By default `default`.
+             * @description `html` escapes the text around the tags. Defaults to `default`.
              * @enum {string}
              */
             encoder?: "default" | "html";
@@ -2768,13 +2768,13 @@ export interface components {
             name?: components["schemas"]["HighlightField"];
         };
         HighlightField: {
-            /** @description By default 100. */
+            /** @description Defaults to 100. */
             fragment_size?: number;
-            /** @description Use 0 to return the whole text. By default 5. */
+            /** @description Use 0 to return the whole text. Defaults to 5. */
             number_of_fragments?: number;
         };
         HighlightTags: string[];
-        /** @description Aggregations by a name of your choice. */
+        /** @description Aggregations, keyed by names of your choice. */
         SearchAggregations: {
             [key: string]: components["schemas"]["SearchAggregation"];
         };
@@ -2794,10 +2794,10 @@ export interface components {
         /** @description One bucket for each of the most frequent values. */
         TermsAggregation: {
             field: components["schemas"]["GroupField"];
-            /** @description By default 10. */
+            /** @description Defaults to 10. */
             size?: number;
             /**
-             * @description The bucket for documents without the field, which are otherwise in none. Must be a value that the field could have.
+             * @description The bucket for documents without the field, which are otherwise left out. Must be a value that the field could have.
              * @example none
              */
             missing?: components["schemas"]["SearchText"] | number | boolean;
@@ -2808,15 +2808,15 @@ export interface components {
                 _key?: "asc" | "desc";
             };
         };
-        /** @description Count, minimum, maximum, average and sum. */
+        /** @description Count, minimum, maximum, average, and sum. */
         StatsAggregation: {
             field: components["schemas"]["NumberField"];
         };
-        /** @description The values below which these percentages of all values are. Approximate for many values. */
+        /** @description The values at the given percentiles. Approximate for large data sets. */
         PercentilesAggregation: {
             field: components["schemas"]["NumberField"];
             /**
-             * @description By default 1, 5, 25, 50, 75, 95 and 99.
+             * @description Defaults to 1, 5, 25, 50, 75, 95 and 99.
              * @example [
              *       50,
              *       90
@@ -2841,7 +2841,7 @@ export interface components {
                 to?: number;
             }[];
         };
-        /** @description One bucket per interval within the bounds, at most 1000. */
+        /** @description One bucket per interval within the bounds, at most 1,000. */
         HistogramAggregation: {
             field: components["schemas"]["NumberField"];
             /**
@@ -2849,7 +2849,7 @@ export interface components {
              * @example 10
              */
             interval: number;
-            /** @description By default 0. */
+            /** @description Defaults to 0. */
             min_doc_count?: number;
             hard_bounds: {
                 /**
@@ -2864,12 +2864,12 @@ export interface components {
                 max: number;
             };
         };
-        /** @description One bucket per calendar interval within the bounds, at most 1000. */
+        /** @description One bucket per calendar interval within the bounds, at most 1,000. */
         DateHistogramAggregation: {
             field: components["schemas"]["DateField"];
             /** @enum {string} */
             calendar_interval: "day" | "week" | "month" | "quarter" | "year";
-            /** @description By default 0. */
+            /** @description Defaults to 0. */
             min_doc_count?: number;
             hard_bounds: {
                 min: components["schemas"]["CalendarDate"];
@@ -2906,12 +2906,12 @@ export interface components {
              */
             relation: "eq" | "gte";
         };
-        /** @description An object of a plan. */
+        /** @description An object in a plan. */
         SearchHit: {
             objectId: components["schemas"]["ObjectId"];
             relation: components["schemas"]["Relation"];
             planId: components["schemas"]["ObjectId"];
-            /** @description Whose plan it is. Only if the token gives access to several organisations. */
+            /** @description The organization that owns the plan. Only if the token grants access to several organizations. */
             _org?: components["schemas"]["Org"];
             parentId?: components["schemas"]["ObjectId"];
             revision: components["schemas"]["RevisionNumber"];
@@ -2924,11 +2924,11 @@ export interface components {
             score: number | null;
             /** @description The values that the hit was sorted by. Dates are milliseconds since 1970. */
             sort?: (string | number | boolean | null)[];
-            /** @description The fields of the object, without the objects in it. */
+            /** @description The object's fields, without its nested objects. */
             source?: {
                 [key: string]: unknown;
             };
-            /** @description Highlighted texts by field. */
+            /** @description Highlighted fragments by field. */
             highlight?: {
                 [key: string]: string[];
             };
@@ -2994,7 +2994,7 @@ export interface components {
         Problem: {
             /**
              * Format: uri
-             * @description Identifies the kind of error: one of `ProblemType`, or one that a later version has added.
+             * @description Identifies the kind of error: one of `ProblemType`, or one added in a later version.
              */
             type: string;
             title: string;
@@ -3003,7 +3003,7 @@ export interface components {
             detail?: string;
             /**
              * Format: uri-reference
-             * @description The id of the request, as `urn:planbase:trace:ID`. Include it when you report a problem: the log has the ID as `trace`.
+             * @description The request ID, as `urn:planbase:trace:ID`. Include it when you report a problem; the logs record the ID as `trace`.
              */
             instance?: string;
             owner?: components["schemas"]["ObjectId"];
@@ -3017,16 +3017,16 @@ export interface components {
             errors?: components["schemas"]["Fault"][];
         };
         /**
-         * @description The kinds of errors of this version.
+         * @description The error types in this version.
          * @enum {string}
          */
         ProblemType: "urn:planbase:problem:malformed-body" | "urn:planbase:problem:malformed-parameter" | "urn:planbase:problem:foreign-cursor" | "urn:planbase:problem:unauthenticated" | "urn:planbase:problem:invalid-token" | "urn:planbase:problem:insufficient-scope" | "urn:planbase:problem:foreign-org" | "urn:planbase:problem:not-found" | "urn:planbase:problem:method-not-allowed" | "urn:planbase:problem:not-acceptable" | "urn:planbase:problem:body-timeout" | "urn:planbase:problem:stalled" | "urn:planbase:problem:already-exists" | "urn:planbase:problem:object-owned" | "urn:planbase:problem:rebuild-running" | "urn:planbase:problem:patch-test-failed" | "urn:planbase:problem:undo-conflict" | "urn:planbase:problem:too-old" | "urn:planbase:problem:cursor-expired" | "urn:planbase:problem:precondition-failed" | "urn:planbase:problem:body-too-large" | "urn:planbase:problem:head-too-large" | "urn:planbase:problem:unsupported-media-type" | "urn:planbase:problem:invalid-body" | "urn:planbase:problem:invalid-result" | "urn:planbase:problem:patch-not-applicable" | "urn:planbase:problem:idempotency-key-reused" | "urn:planbase:problem:precondition-required" | "urn:planbase:problem:too-many-requests" | "urn:planbase:problem:internal" | "urn:planbase:problem:unavailable" | "urn:planbase:problem:outcome-unknown" | "urn:planbase:problem:stopping";
         Fault: {
-            /** @description Where the error is: a JSON Pointer (RFC 6901) into the body, the name of a parameter, or for `undo-conflict` a place as in a `ValueChange`. */
+            /** @description Where the error is: a JSON Pointer (RFC 6901) into the body, a parameter name, or, for `undo-conflict`, a path as in `ValueChange`. */
             pointer: string;
             /** @description What is wrong. */
             detail: string;
-            /** @description The plan that has this objectId. Only for 409 `object-owned`, if the caller may see that plan. */
+            /** @description The plan that has this objectId. Only for 409 `object-owned`, and only if the caller can access that plan. */
             owner?: components["schemas"]["ObjectId"];
         };
     };
@@ -3076,7 +3076,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The bearer token is missing, expired or invalid. */
+        /** @description The bearer token is missing, expired, or invalid. */
         Unauthenticated: {
             headers: {
                 "WWW-Authenticate": components["headers"]["WWWAuthenticate"];
@@ -3086,7 +3086,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The token lacks a scope, names no organisation, or belongs to another one. */
+        /** @description The token lacks a required scope, has no organization, or belongs to a different organization. */
         Forbidden: {
             headers: {
                 /** @description The scope that is missing (RFC 6750). */
@@ -3118,7 +3118,7 @@ export interface components {
         /** @description The plan already exists (`already-exists`), or an `objectId` in it is already in use (`object-owned`); `errors` lists which. */
         Conflict: {
             headers: {
-                /** @description The entity tag of the stored plan, if it is equal. A repeated request has succeeded before. */
+                /** @description The entity tag of the stored plan, if it is identical to the one you sent. This means that an earlier attempt succeeded. */
                 ETag?: components["schemas"]["EntityTag"];
                 [name: string]: unknown;
             };
@@ -3135,7 +3135,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description An `objectId` in the plan is already in use by another plan; `errors` lists which. Or a `test` of the patch failed. */
+        /** @description An `objectId` in the plan is already in use by another plan; `errors` lists which. Or a `test` operation in the patch failed. */
         OwnedOrFailedTest: {
             headers: {
                 [name: string]: unknown;
@@ -3144,7 +3144,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description Later revisions have changed the same values, or there is nothing to go back to (`undo-conflict`); or an `objectId` in the plan is now in use by another plan (`object-owned`). `errors` lists the places. */
+        /** @description Later revisions changed the same values, or there is no earlier state to restore (`undo-conflict`); or an `objectId` in the plan is now in use by another plan (`object-owned`). `errors` lists the conflicts. */
         OwnedOrContradicted: {
             headers: {
                 [name: string]: unknown;
@@ -3164,7 +3164,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The position is too old, so changes would be missed. Read all plans again (`exportPlans`), then continue from the `Change-Token` of the export. */
+        /** @description The position is too old, so changes would be missed. Read all plans again (`exportPlans`), then continue from the export's `Change-Token`. */
         Gone: {
             headers: {
                 [name: string]: unknown;
@@ -3218,7 +3218,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The body does not match the schema; `errors` lists what to fix. Or the `Idempotency-Key` was used with another body. */
+        /** @description The body does not match the schema; `errors` lists what to fix. Or the `Idempotency-Key` was already used with a different body. */
         InvalidOrReused: {
             headers: {
                 [name: string]: unknown;
@@ -3236,7 +3236,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description Without this change, the plan would be invalid; `errors` says why. */
+        /** @description Undoing this change would make the plan invalid; `errors` says why. */
         InvalidWithoutChange: {
             headers: {
                 [name: string]: unknown;
@@ -3254,7 +3254,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description Your organisation has too many of these requests open, or has sent too many in this minute. Retry after `Retry-After` seconds. */
+        /** @description Your organization has too many of these requests in progress, or has exceeded its per-minute rate limit. Retry after `Retry-After` seconds. */
         TooManyRequests: {
             headers: {
                 "Retry-After": components["headers"]["RetryAfter"];
@@ -3266,7 +3266,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The URL and headers together exceed 16 KB, even if each parameter is valid. Send fewer or shorter values. The connection is closed. Only the reverse proxy sends a problem; without one, the body is empty. */
+        /** @description The URL and headers together exceed 16 KB, even if each parameter is valid. Send fewer or shorter values. The connection is closed. Only the reverse proxy sends a problem body; without a proxy, the body is empty. */
         HeadTooLarge: {
             headers: {
                 [name: string]: unknown;
@@ -3311,11 +3311,11 @@ export interface components {
         PlanId: components["schemas"]["ObjectId"];
         /** @description The object's `objectId`, percent-encoded. */
         ObjectId: components["schemas"]["ObjectId"];
-        /** @description The number of the revision. */
+        /** @description The revision number. */
         Revision: components["schemas"]["RevisionNumber"];
-        /** @description The id of the dead letter. */
+        /** @description The ID of the dead letter. */
         DeadLetterId: components["schemas"]["DeadLetterId"];
-        /** @description Only dead letters of this queue. */
+        /** @description Only dead letters from this queue. */
         DeadLetterQueue: components["schemas"]["WorkQueue"];
         /**
          * @description The `Change-Token` of an earlier write. The response then includes that write, or is 503 if that takes too long.
@@ -3323,11 +3323,11 @@ export interface components {
          */
         ChangeToken: components["schemas"]["Position"];
         /**
-         * @description Maximum number of items in a page.
+         * @description Maximum number of items per page.
          * @example 20
          */
         Limit: number;
-        /** @description The `cursor` of the previous page. Or follow its `Link`, which is the whole request. */
+        /** @description The `cursor` from the previous page. Alternatively, follow that page's `Link` header, which holds the complete URL. */
         Cursor: components["schemas"]["Position"];
         /**
          * @description Send `no-cache` or `max-age=0` to bypass the server's cache. Other directives are ignored.
@@ -3335,39 +3335,39 @@ export interface components {
          */
         CacheControl: string;
         /**
-         * @description The position to continue after: a `Change-Token`, the `position` of a change or the id of an event. Omit it to start with the oldest change that is still kept; earlier ones are missing, so begin a copy of the plans with `exportPlans`. A position that is too old returns 410.
+         * @description The position to continue after: a `Change-Token`, the `position` of a change or the ID of an event. Omit it to start with the oldest change that is still retained. Older changes are gone, so use `exportPlans` to start a full copy. A position that is too old returns 410.
          * @example 1511222400000000
          */
         Since: components["schemas"]["Position"];
-        /** @description Maximum number of changes in a page. Pages with large changes are shorter. */
+        /** @description Maximum number of changes per page. Pages with large changes are shorter. */
         ChangesLimit: number;
         /**
-         * @description The id of the last event received. Takes precedence over `since`. Only for event streams.
+         * @description The ID of the last event received. Takes precedence over `since`. Only for event streams.
          * @example 1511222400000000
          */
         LastEventId: components["schemas"]["Position"];
         /**
-         * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same key and body returns the first response instead of creating another plan. The same key with another body returns 422.
+         * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same key and body returns the first response instead of creating another plan. Reusing the key with a different body returns 422.
          * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
          */
         IdempotencyKey: string;
         /**
-         * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, the same request with the same key and conditions returns the first response, and changes nothing. Another change of the plan with this key is made as if it had none, and the key then stands for that one.
+         * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. A different change to the plan with the same key is processed as a new request, and the key then refers to that request.
          * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
          */
         ChangeIdempotencyKey: string;
         /**
-         * @description The person for whom you make this change, such as a user of your portal. The history shows it as `statedByClient`, next to the subject of the token. It gives no access to anything.
+         * @description The person you are making this change for, such as a user of your portal. The history shows it under `statedByClient`, next to the token's subject. It does not grant any access.
          * @example Jo%C3%ABlle Baker
          */
         OnBehalfOf: components["schemas"]["HeaderText"];
         /**
-         * @description Why you make this change. The history shows it as `statedByClient`.
-         * @example The insurer has corrected its price list
+         * @description Why you are making this change. The history shows it under `statedByClient`.
+         * @example The insurer corrected its rates
          */
         ChangeReason: components["schemas"]["HeaderText"];
         /**
-         * @description Preferences (RFC 7240). `wait=N` waits up to N seconds, at most 30, until the write is searchable; `Indexing-State` has the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also refuses what is probably a mistake: a `state` that does not exist, and a `validTo` before `validFrom`. Other writes accept it, so that you can always send back what is stored.
+         * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable; `Indexing-State` reports the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
          * @example wait=5
          */
         Prefer: string;
@@ -3376,7 +3376,7 @@ export interface components {
          * @example "1511222400000000"
          */
         IfMatch: components["schemas"]["EntityTags"];
-        /** @description The `ETag` of the plan that you have read, or several, or `*` for any. If the plan has another one now, the request returns 412. Without this header, it returns 428. */
+        /** @description The `ETag` of the plan as you read it, a list of entity tags, or `*` for any. If the plan's current `ETag` does not match, the request returns 412. Without this header, it returns 428. */
         RequiredIfMatch: components["schemas"]["EntityTags"];
         /**
          * @description One or more entity tags, or `*` for any. A read returns 304 if the plan's current `ETag` is among them. `PUT` with `*` only creates.
@@ -3398,7 +3398,7 @@ export interface components {
         PreferenceApplied: string;
         /** @description The plan that contains the object (RFC 8288). */
         Link: string;
-        /** @description The next page, as `rel="next"` (RFC 8288), relative to the address of the request. Absent on the last page. */
+        /** @description The next page, as `rel="next"` (RFC 8288), relative to the request URL. Absent on the last page. */
         NextLink: string;
         /** @description The path of the new plan. */
         Location: string;
@@ -3411,12 +3411,12 @@ export interface components {
         /** @description Seconds to wait before retrying. */
         RetryAfter: number;
         /**
-         * @description How many requests your organisation has left in this minute (`r`), and how many seconds are left of it (`t`). Every answer to a request with a token has it.
+         * @description How many requests your organization has left in the current minute (`r`), and the seconds until the limit resets (`t`). Sent in every response to an authenticated request.
          * @example "org";r=599988;t=42
          */
         RateLimit: string;
         /**
-         * @description How many requests your organisation may send (`q`) in a number of seconds (`w`).
+         * @description How many requests your organization may send (`q`) per window, and the window's length in seconds (`w`).
          * @example "org";q=600000;w=60
          */
         RateLimitPolicy: string;
@@ -3432,66 +3432,66 @@ export interface operations {
     listPlans: {
         parameters: {
             query?: {
-                /** @description Only plans of this organisation. */
+                /** @description Only plans that belong to this organization. */
                 org?: components["schemas"]["Org"];
                 /**
-                 * @description Only plans of this type. Like those of the other filters, its case does not matter.
+                 * @description Only plans of this type, such as HMO or PPO. Like the other filters, it is case-insensitive.
                  * @example inNetwork
                  */
                 planType?: string;
-                /** @description Only these plans. Repeat it for up to 20; with `include=plan`, one request returns them all. */
+                /** @description Only these plans. Repeat the parameter for up to 20 plans; add `include=plan` to get them all in one request. */
                 objectId?: components["schemas"]["ObjectId"][];
                 /**
-                 * @description Only plans of this year. Like the next four, it can be repeated for "any of these". Years, states and metal levels may also be one text with commas, such as `2025,2026`.
+                 * @description Only plans for this plan year. Repeat the parameter to match any of several values; the same goes for `state`, `market`, `metalLevel`, and `issuer`. Years, states, and metal levels can also be comma-separated, as in `2025,2026`.
                  * @example [
                  *       2026
                  *     ]
                  */
                 planYear?: number[];
                 /**
-                 * @description Only plans of this state, by its code or its name.
+                 * @description Only plans in this state, by postal code or name.
                  * @example [
                  *       "TX"
                  *     ]
                  */
                 state?: string[];
-                /** @description Only plans of this market. */
+                /** @description Only plans in this market, such as `Individual` or `Small Group`. */
                 market?: components["schemas"]["Label"][];
-                /** @description Only plans of this metal level. */
+                /** @description Only plans at this metal level. */
                 metalLevel?: components["schemas"]["Words"][];
-                /** @description Only plans of this insurer, by its whole name. */
+                /** @description Only plans from this insurer, by its full name. */
                 issuer?: components["schemas"]["Words"][];
                 /**
-                 * @description Only plans with this attribute, as `NAME:VALUE`. If it is repeated, all must match.
+                 * @description Only plans with this attribute, as `NAME:VALUE`. If you repeat the parameter, all attributes must match.
                  * @example [
                  *       "hsaEligible:Yes"
                  *     ]
                  */
                 attribute?: string[];
-                /** @description `standard` lists each plan of CMS once, as it is sold on the exchange. Without it, a list also has its variants for sale off the exchange (`attribute=variant:00`) and for people with low incomes (`02` to `06`), whose prices others do not get. Plans without variants always match. */
+                /** @description `standard` lists each CMS plan once, in its on-exchange variant. Otherwise, the list also includes off-exchange variants (`attribute=variant:00`) and cost-sharing reduction variants, which only some people qualify for: `02` and `03` for American Indians and Alaska Natives, and `04` to `06` for lower incomes. Plans without variants always match. */
                 variant?: "standard";
                 /**
-                 * @description Only plans that are valid on this day. Plans without `validFrom` do not match.
+                 * @description Only plans in effect on this date. Plans without `validFrom` do not match.
                  * @example 2026-03-01
                  */
                 validOn?: components["schemas"]["Day"];
                 /**
-                 * @description Only plans that are sold in this county, by its FIPS code. Plans that are sold only in a part of it, or at other prices there, match only with `zipCode`.
+                 * @description Only plans sold in this county, by FIPS code. Plans that are sold in only part of the county, or whose rates vary within it, match only if you also send `zipCode`.
                  * @example 48201
                  */
                 county?: components["schemas"]["County"];
                 /** @description The ZIP code within the county. */
                 zipCode?: string;
                 /**
-                 * @description Adds to each plan what it costs people of this age a month and a year in this county, before tax credits. Repeat it for each member of a family. `validOn` selects the prices of a day, otherwise the first ones of the plan count.
+                 * @description Adds each plan's monthly premium and yearly cost for a person of this age in `county`, before tax credits. Repeat the parameter for each family member. `validOn` selects the rates in effect on that date; without it, the plan's earliest rates apply.
                  * @example [
                  *       40
                  *     ]
                  */
                 age?: number[];
-                /** @description The same for people who use tobacco. */
+                /** @description Like `age`, for a person who uses tobacco. */
                 tobaccoAge?: number[];
-                /** @description Maximum price a month, for one person. */
+                /** @description Maximum monthly premium for one person. */
                 premiumMax?: components["schemas"]["MonthlyPrice"];
                 /** @description Only plans that cover the service with this `objectId`, or the benefit with this `code`. */
                 service?: components["schemas"]["ObjectId"];
@@ -3500,7 +3500,7 @@ export interface operations {
                  * @example yearly physical
                  */
                 serviceName?: components["schemas"]["Words"];
-                /** @description Search text, as typed into a search box. Matches plans whose name and insurer contain all of the words, that cover a service whose name does, whose type starts with the text, or whose id it is, also as in the imported file. The last word may be incomplete. Case is ignored. Adds `highlights` to each plan. */
+                /** @description Search text, as typed into a search box. A plan matches if its name and insurer contain all of the words, if it covers a service whose name contains them, if its type starts with the text, or if the text is its ID, including the ID in the imported file. The last word may be incomplete. Case is ignored. Adds `highlights` to each plan. */
                 q?: components["schemas"]["Words"];
                 /** @description Minimum copay of the plan itself, not of its services. */
                 copayMin?: components["schemas"]["Amount"];
@@ -3516,17 +3516,17 @@ export interface operations {
                  * @example 2000
                  */
                 deductibleMax?: components["schemas"]["Amount"];
-                /** @description Minimum of the most that a member pays in a year. */
+                /** @description Lower bound for the plan's out-of-pocket maximum. */
                 outOfPocketLimitMin?: components["schemas"]["Amount"];
-                /** @description Maximum of the most that a member pays in a year. */
+                /** @description Upper bound for the plan's out-of-pocket maximum. */
                 outOfPocketLimitMax?: components["schemas"]["Amount"];
-                /** @description Minimum copay of a covered service. One service must match all service filters. Benefits with a coinsurance have no fixed price, and do not match. */
+                /** @description Minimum copay of a covered service. A single service must match all of the service filters. Benefits with coinsurance have no fixed cost, so they do not match. */
                 serviceCopayMin?: components["schemas"]["Amount"];
                 /** @description Maximum copay of a covered service. */
                 serviceCopayMax?: components["schemas"]["Amount"];
-                /** @description Minimum deductible of a covered service. For a benefit, this is 0 if `deductibleApplies` is `no`, otherwise that of the plan: for drugs, whose `code` has the word `drugs`, its `drugDeductible` if it has one. */
+                /** @description Minimum deductible of a covered service. For a benefit, this is 0 if `deductibleApplies` is `no`, and the plan's deductible otherwise. Drug benefits, whose `code` contains the word `drugs`, use the plan's `drugDeductible` if it has one. */
                 serviceDeductibleMin?: components["schemas"]["Amount"];
-                /** @description Maximum deductible of a covered service. 0 finds services at their price from the first day. */
+                /** @description Maximum deductible of a covered service. Use 0 to find services to which the deductible does not apply. */
                 serviceDeductibleMax?: components["schemas"]["Amount"];
                 /**
                  * @description Earliest `creationDate`, inclusive.
@@ -3535,23 +3535,23 @@ export interface operations {
                 createdFrom?: components["schemas"]["Day"];
                 /** @description Latest `creationDate`, inclusive. */
                 createdTo?: components["schemas"]["Day"];
-                /** @description Sort order; `-` means descending. Names are in alphabetical order, whatever their case and accents. Plans without the value come last, and ties are sorted by `objectId`. `serviceCopay` is the copay of the service that `service` or `serviceName` selects. The last four need `county` and `age`: the price a month, and that of a year without care, with diabetes, and with so much care that the member pays the yearly limit. */
+                /** @description Sort order; `-` means descending. Names sort alphabetically, ignoring case and accents. Plans without the value come last, and ties are sorted by `objectId`. `serviceCopay` is the copay for the service that `service` or `serviceName` selects. The last four require `county` and `age`. They are the monthly premium and the yearly cost with no care, with diabetes care, and in the worst case, when the member reaches the out-of-pocket maximum. */
                 sort?: "objectId" | "planType" | "-planType" | "creationDate" | "-creationDate" | "planName" | "-planName" | "deductible" | "-deductible" | "outOfPocketLimit" | "-outOfPocketLimit" | "serviceCopay" | "-serviceCopay" | "premium" | "yearWithoutCare" | "yearWithDiabetes" | "yearAtMost";
-                /** @description `total` adds the exact number of matching plans. `plan` adds the whole plan to each item, as `getPlan` returns it; then `limit` is at most 20. It may be newer than the index, and is absent if the plan was deleted in between. */
+                /** @description `total` adds the exact number of matching plans. `plan` adds the full plan to each item, as `getPlan` returns it, and caps `limit` at 20. The full plan may be newer than the index, and is absent if it has since been deleted. */
                 include?: ("plan" | "total")[];
                 /**
-                 * @description Adds the 50 most frequent values of these fields among the matching plans, with their numbers. Repeat it for several fields.
+                 * @description Adds the 50 most frequent values of these fields among the matching plans, with their counts. Repeat the parameter for several fields.
                  * @example [
                  *       "metalLevel"
                  *     ]
                  */
                 facets?: ("planYear" | "state" | "market" | "metalLevel" | "issuer" | "planType")[];
                 /**
-                 * @description Maximum number of items in a page.
+                 * @description Maximum number of items per page.
                  * @example 20
                  */
                 limit?: components["parameters"]["Limit"];
-                /** @description The `cursor` of the previous page. Or follow its `Link`, which is the whole request. */
+                /** @description The `cursor` from the previous page. Alternatively, follow that page's `Link` header, which holds the complete URL. */
                 cursor?: components["parameters"]["Cursor"];
             };
             header?: {
@@ -3588,27 +3588,27 @@ export interface operations {
     createPlan: {
         parameters: {
             query?: {
-                /** @description Checks the plan without writing it, also one that exists already. Whether its ids are free shows only when you write it. */
+                /** @description Validates the plan without writing it, even if it already exists. A dry run does not check whether its IDs are in use. */
                 isDryRun?: boolean;
             };
             header?: {
                 /**
-                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same key and body returns the first response instead of creating another plan. The same key with another body returns 422.
+                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same key and body returns the first response instead of creating another plan. Reusing the key with a different body returns 422.
                  * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
                  */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
                 /**
-                 * @description The person for whom you make this change, such as a user of your portal. The history shows it as `statedByClient`, next to the subject of the token. It gives no access to anything.
+                 * @description The person you are making this change for, such as a user of your portal. The history shows it under `statedByClient`, next to the token's subject. It does not grant any access.
                  * @example Jo%C3%ABlle Baker
                  */
                 "On-Behalf-Of"?: components["parameters"]["OnBehalfOf"];
                 /**
-                 * @description Why you make this change. The history shows it as `statedByClient`.
-                 * @example The insurer has corrected its price list
+                 * @description Why you are making this change. The history shows it under `statedByClient`.
+                 * @example The insurer corrected its rates
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds, at most 30, until the write is searchable; `Indexing-State` has the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also refuses what is probably a mistake: a `state` that does not exist, and a `validTo` before `validFrom`. Other writes accept it, so that you can always send back what is stored.
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable; `Indexing-State` reports the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
@@ -3622,7 +3622,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The plan is valid, and was not written. Only with `isDryRun=true`. */
+            /** @description The plan is valid and was not written. Only with `isDryRun=true`. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -3646,7 +3646,7 @@ export interface operations {
                     "application/json": components["schemas"]["Plan"];
                 };
             };
-            /** @description Created, without a body, because of `Prefer: return=minimal` or because the token lacks `plans:read`. */
+            /** @description Created. The response has no body because you sent `Prefer: return=minimal` or the token lacks `plans:read`. */
             204: {
                 headers: {
                     Location: components["headers"]["Location"];
@@ -3683,7 +3683,7 @@ export interface operations {
                 prefix: components["schemas"]["Words"];
                 /** @description Maximum number of service names, and of plan types. */
                 limit?: number;
-                /** @description `meant` adds `services` and `planNames`, for a search box. If nothing contains the text, they have what is written similarly. Abbreviations such as PCP stand for their service. */
+                /** @description `meant` adds `services` and `planNames`, for use in a search box. If nothing contains the text, they list similar spellings. Abbreviations such as PCP match the service they stand for. */
                 include?: "meant"[];
             };
             header?: never;
@@ -3692,7 +3692,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Suggestions, the most frequent first. */
+            /** @description Suggestions, most frequent first. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -3732,7 +3732,7 @@ export interface operations {
             /** @description The quote. */
             200: {
                 headers: {
-                    /** @description A quote is personal, so no cache may keep it. */
+                    /** @description Quotes contain personal information and must not be cached. */
                     "Cache-Control": "no-store";
                     [name: string]: unknown;
                 };
@@ -3757,7 +3757,7 @@ export interface operations {
         parameters: {
             query: {
                 /**
-                 * @description A ZIP code, a county's FIPS code, or the beginning of a city or county, with or without its state.
+                 * @description A ZIP code, a county FIPS code, or the start of a city or county name, with or without the state.
                  * @example Houston, TX
                  */
                 q: components["schemas"]["Words"];
@@ -3776,7 +3776,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The counties, the most likely first. */
+            /** @description The counties, best match first. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -3840,7 +3840,7 @@ export interface operations {
         parameters: {
             query?: {
                 /**
-                 * @description Returns the plan as it was stored at this time, with the `ETag` that it had; 404 if it did not exist then. Also works for a plan that was deleted later.
+                 * @description Returns the plan as it was stored at this time, with the `ETag` it had then, or 404 if it did not exist. Also works for a plan that has since been deleted.
                  * @example 2026-03-01T00:00:00Z
                  */
                 asOf?: string;
@@ -3925,22 +3925,22 @@ export interface operations {
                  */
                 "If-None-Match"?: components["parameters"]["IfNoneMatch"];
                 /**
-                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, the same request with the same key and conditions returns the first response, and changes nothing. Another change of the plan with this key is made as if it had none, and the key then stands for that one.
+                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. A different change to the plan with the same key is processed as a new request, and the key then refers to that request.
                  * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
                  */
                 "Idempotency-Key"?: components["parameters"]["ChangeIdempotencyKey"];
                 /**
-                 * @description The person for whom you make this change, such as a user of your portal. The history shows it as `statedByClient`, next to the subject of the token. It gives no access to anything.
+                 * @description The person you are making this change for, such as a user of your portal. The history shows it under `statedByClient`, next to the token's subject. It does not grant any access.
                  * @example Jo%C3%ABlle Baker
                  */
                 "On-Behalf-Of"?: components["parameters"]["OnBehalfOf"];
                 /**
-                 * @description Why you make this change. The history shows it as `statedByClient`.
-                 * @example The insurer has corrected its price list
+                 * @description Why you are making this change. The history shows it under `statedByClient`.
+                 * @example The insurer corrected its rates
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds, at most 30, until the write is searchable; `Indexing-State` has the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also refuses what is probably a mistake: a `state` that does not exist, and a `validTo` before `validFrom`. Other writes accept it, so that you can always send back what is stored.
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable; `Indexing-State` reports the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
@@ -3985,7 +3985,7 @@ export interface operations {
                     "application/json": components["schemas"]["Plan"];
                 };
             };
-            /** @description Stored, without a body, because of `Prefer: return=minimal` or because the token lacks `plans:read`. */
+            /** @description Stored. The response has no body because you sent `Prefer: return=minimal` or the token lacks `plans:read`. */
             204: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4018,7 +4018,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The `ETag` of the plan that you have read, or several, or `*` for any. If the plan has another one now, the request returns 412. Without this header, it returns 428. */
+                /** @description The `ETag` of the plan as you read it, a list of entity tags, or `*` for any. If the plan's current `ETag` does not match, the request returns 412. Without this header, it returns 428. */
                 "If-Match": components["parameters"]["RequiredIfMatch"];
                 /**
                  * @description One or more entity tags, or `*` for any. A read returns 304 if the plan's current `ETag` is among them. `PUT` with `*` only creates.
@@ -4026,22 +4026,22 @@ export interface operations {
                  */
                 "If-None-Match"?: components["parameters"]["IfNoneMatch"];
                 /**
-                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, the same request with the same key and conditions returns the first response, and changes nothing. Another change of the plan with this key is made as if it had none, and the key then stands for that one.
+                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. A different change to the plan with the same key is processed as a new request, and the key then refers to that request.
                  * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
                  */
                 "Idempotency-Key"?: components["parameters"]["ChangeIdempotencyKey"];
                 /**
-                 * @description The person for whom you make this change, such as a user of your portal. The history shows it as `statedByClient`, next to the subject of the token. It gives no access to anything.
+                 * @description The person you are making this change for, such as a user of your portal. The history shows it under `statedByClient`, next to the token's subject. It does not grant any access.
                  * @example Jo%C3%ABlle Baker
                  */
                 "On-Behalf-Of"?: components["parameters"]["OnBehalfOf"];
                 /**
-                 * @description Why you make this change. The history shows it as `statedByClient`.
-                 * @example The insurer has corrected its price list
+                 * @description Why you are making this change. The history shows it under `statedByClient`.
+                 * @example The insurer corrected its rates
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds, at most 30, until the write is searchable; `Indexing-State` has the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also refuses what is probably a mistake: a `state` that does not exist, and a `validTo` before `validFrom`. Other writes accept it, so that you can always send back what is stored.
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable; `Indexing-State` reports the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
@@ -4081,7 +4081,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The `ETag` of the plan that you have read, or several, or `*` for any. If the plan has another one now, the request returns 412. Without this header, it returns 428. */
+                /** @description The `ETag` of the plan as you read it, a list of entity tags, or `*` for any. If the plan's current `ETag` does not match, the request returns 412. Without this header, it returns 428. */
                 "If-Match": components["parameters"]["RequiredIfMatch"];
                 /**
                  * @description One or more entity tags, or `*` for any. A read returns 304 if the plan's current `ETag` is among them. `PUT` with `*` only creates.
@@ -4089,22 +4089,22 @@ export interface operations {
                  */
                 "If-None-Match"?: components["parameters"]["IfNoneMatch"];
                 /**
-                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, the same request with the same key and conditions returns the first response, and changes nothing. Another change of the plan with this key is made as if it had none, and the key then stands for that one.
+                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. A different change to the plan with the same key is processed as a new request, and the key then refers to that request.
                  * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
                  */
                 "Idempotency-Key"?: components["parameters"]["ChangeIdempotencyKey"];
                 /**
-                 * @description The person for whom you make this change, such as a user of your portal. The history shows it as `statedByClient`, next to the subject of the token. It gives no access to anything.
+                 * @description The person you are making this change for, such as a user of your portal. The history shows it under `statedByClient`, next to the token's subject. It does not grant any access.
                  * @example Jo%C3%ABlle Baker
                  */
                 "On-Behalf-Of"?: components["parameters"]["OnBehalfOf"];
                 /**
-                 * @description Why you make this change. The history shows it as `statedByClient`.
-                 * @example The insurer has corrected its price list
+                 * @description Why you are making this change. The history shows it under `statedByClient`.
+                 * @example The insurer corrected its rates
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds, at most 30, until the write is searchable; `Indexing-State` has the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also refuses what is probably a mistake: a `state` that does not exist, and a `validTo` before `validFrom`. Other writes accept it, so that you can always send back what is stored.
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable; `Indexing-State` reports the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
@@ -4137,7 +4137,7 @@ export interface operations {
                     "application/json": components["schemas"]["Plan"];
                 };
             };
-            /** @description Updated, without a body, because of `Prefer: return=minimal` or because the token lacks `plans:read`. */
+            /** @description Updated. The response has no body because you sent `Prefer: return=minimal` or the token lacks `plans:read`. */
             204: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4201,11 +4201,11 @@ export interface operations {
         parameters: {
             query?: {
                 /**
-                 * @description Maximum number of items in a page.
+                 * @description Maximum number of items per page.
                  * @example 20
                  */
                 limit?: components["parameters"]["Limit"];
-                /** @description The `cursor` of the previous page. Or follow its `Link`, which is the whole request. */
+                /** @description The `cursor` from the previous page. Alternatively, follow that page's `Link` header, which holds the complete URL. */
                 cursor?: components["parameters"]["Cursor"];
             };
             header?: {
@@ -4250,7 +4250,7 @@ export interface operations {
             path: {
                 /** @description The plan's `objectId`, percent-encoded. */
                 objectId: components["parameters"]["PlanId"];
-                /** @description The number of the revision. */
+                /** @description The revision number. */
                 revision: components["parameters"]["Revision"];
             };
             cookie?: never;
@@ -4286,22 +4286,22 @@ export interface operations {
                  */
                 "If-Match"?: components["parameters"]["IfMatch"];
                 /**
-                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, the same request with the same key and conditions returns the first response, and changes nothing. Another change of the plan with this key is made as if it had none, and the key then stands for that one.
+                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. A different change to the plan with the same key is processed as a new request, and the key then refers to that request.
                  * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
                  */
                 "Idempotency-Key"?: components["parameters"]["ChangeIdempotencyKey"];
                 /**
-                 * @description The person for whom you make this change, such as a user of your portal. The history shows it as `statedByClient`, next to the subject of the token. It gives no access to anything.
+                 * @description The person you are making this change for, such as a user of your portal. The history shows it under `statedByClient`, next to the token's subject. It does not grant any access.
                  * @example Jo%C3%ABlle Baker
                  */
                 "On-Behalf-Of"?: components["parameters"]["OnBehalfOf"];
                 /**
-                 * @description Why you make this change. The history shows it as `statedByClient`.
-                 * @example The insurer has corrected its price list
+                 * @description Why you are making this change. The history shows it under `statedByClient`.
+                 * @example The insurer corrected its rates
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds, at most 30, until the write is searchable; `Indexing-State` has the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also refuses what is probably a mistake: a `state` that does not exist, and a `validTo` before `validFrom`. Other writes accept it, so that you can always send back what is stored.
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable; `Indexing-State` reports the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
@@ -4309,7 +4309,7 @@ export interface operations {
             path: {
                 /** @description The plan's `objectId`, percent-encoded. */
                 objectId: components["parameters"]["PlanId"];
-                /** @description The number of the revision. */
+                /** @description The revision number. */
                 revision: components["parameters"]["Revision"];
             };
             cookie?: never;
@@ -4330,7 +4330,7 @@ export interface operations {
                     "application/json": components["schemas"]["Plan"];
                 };
             };
-            /** @description Undone, without a body, because of `Prefer: return=minimal`. */
+            /** @description Undone. The response has no body because you sent `Prefer: return=minimal`. */
             204: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4363,7 +4363,7 @@ export interface operations {
                 from?: components["schemas"]["RevisionNumber"];
                 /** @description The later revision. By default, the current one. */
                 to?: components["schemas"]["RevisionNumber"];
-                /** @description Compares the plan with this other plan, such as last year's, instead of an earlier revision. Both as they are now. */
+                /** @description Compares the plan with another plan, such as last year's, instead of an earlier revision. Uses the current revision of both. */
                 with?: components["schemas"]["ObjectId"];
             };
             header?: never;
@@ -4457,7 +4457,7 @@ export interface operations {
     getMarket: {
         parameters: {
             query?: {
-                /** @description The organization, if it is not that of the token. */
+                /** @description The organization. Defaults to the token's organization. */
                 org?: components["schemas"]["Org"];
             };
             header?: never;
@@ -4496,7 +4496,7 @@ export interface operations {
     declareMarket: {
         parameters: {
             query?: {
-                /** @description The organization, if it is not that of the token. */
+                /** @description The organization. Defaults to the token's organization. */
                 org?: components["schemas"]["Org"];
             };
             header?: never;
@@ -4543,16 +4543,16 @@ export interface operations {
         parameters: {
             query?: {
                 /**
-                 * @description The position to continue after: a `Change-Token`, the `position` of a change or the id of an event. Omit it to start with the oldest change that is still kept; earlier ones are missing, so begin a copy of the plans with `exportPlans`. A position that is too old returns 410.
+                 * @description The position to continue after: a `Change-Token`, the `position` of a change or the ID of an event. Omit it to start with the oldest change that is still retained. Older changes are gone, so use `exportPlans` to start a full copy. A position that is too old returns 410.
                  * @example 1511222400000000
                  */
                 since?: components["parameters"]["Since"];
-                /** @description Maximum number of changes in a page. Pages with large changes are shorter. */
+                /** @description Maximum number of changes per page. Pages with large changes are shorter. */
                 limit?: components["parameters"]["ChangesLimit"];
             };
             header?: {
                 /**
-                 * @description The id of the last event received. Takes precedence over `since`. Only for event streams.
+                 * @description The ID of the last event received. Takes precedence over `since`. Only for event streams.
                  * @example 1511222400000000
                  */
                 "Last-Event-ID"?: components["parameters"]["LastEventId"];
@@ -4618,14 +4618,14 @@ export interface operations {
     listDeadLetters: {
         parameters: {
             query?: {
-                /** @description Only dead letters of this queue. */
+                /** @description Only dead letters from this queue. */
                 queue?: components["parameters"]["DeadLetterQueue"];
                 /**
-                 * @description Maximum number of items in a page.
+                 * @description Maximum number of items per page.
                  * @example 20
                  */
                 limit?: components["parameters"]["Limit"];
-                /** @description The `cursor` of the previous page. Or follow its `Link`, which is the whole request. */
+                /** @description The `cursor` from the previous page. Alternatively, follow that page's `Link` header, which holds the complete URL. */
                 cursor?: components["parameters"]["Cursor"];
             };
             header?: never;
@@ -4658,7 +4658,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The id of the dead letter. */
+                /** @description The ID of the dead letter. */
                 deadLetterId: components["parameters"]["DeadLetterId"];
             };
             cookie?: never;
@@ -4689,7 +4689,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The id of the dead letter. */
+                /** @description The ID of the dead letter. */
                 deadLetterId: components["parameters"]["DeadLetterId"];
             };
             cookie?: never;
@@ -4718,7 +4718,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The id of the dead letter. */
+                /** @description The ID of the dead letter. */
                 deadLetterId: components["parameters"]["DeadLetterId"];
             };
             cookie?: never;
@@ -4747,7 +4747,7 @@ export interface operations {
     redriveDeadLetters: {
         parameters: {
             query?: {
-                /** @description Only dead letters of this queue. */
+                /** @description Only dead letters from this queue. */
                 queue?: components["parameters"]["DeadLetterQueue"];
             };
             header?: never;
@@ -4809,7 +4809,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The id that `startRebuild` returned. */
+                /** @description The ID that `startRebuild` returned. */
                 rebuildId: components["schemas"]["RebuildId"];
             };
             cookie?: never;
@@ -4838,24 +4838,24 @@ export interface operations {
     importPlans: {
         parameters: {
             query?: {
-                /** @description How to treat an existing plan that differs: `keep` it and return 409 for the line, or `replace` it. */
+                /** @description What to do when a plan differs from the stored one: `keep` the stored plan and return 409 for the line, or `replace` it. */
                 existing?: "keep" | "replace";
-                /** @description Whether the response ends with an `ImportToken`, also if the import ends early. If that line is missing, the connection was lost. */
+                /** @description Whether the response ends with an `ImportToken`, even if the import ends early. If that line is missing, the connection was lost. */
                 hasToken?: boolean;
             };
             header?: {
                 /**
-                 * @description The person for whom you make this change, such as a user of your portal. The history shows it as `statedByClient`, next to the subject of the token. It gives no access to anything.
+                 * @description The person you are making this change for, such as a user of your portal. The history shows it under `statedByClient`, next to the token's subject. It does not grant any access.
                  * @example Jo%C3%ABlle Baker
                  */
                 "On-Behalf-Of"?: components["parameters"]["OnBehalfOf"];
                 /**
-                 * @description Why you make this change. The history shows it as `statedByClient`.
-                 * @example The insurer has corrected its price list
+                 * @description Why you are making this change. The history shows it under `statedByClient`.
+                 * @example The insurer corrected its rates
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description With `handling=strict` (RFC 7240), refuses the same plans as a strict write.
+                 * @description With `handling=strict` (RFC 7240), the import rejects the same plans as a strict write.
                  * @example handling=strict
                  */
                 Prefer?: string;
@@ -4894,7 +4894,7 @@ export interface operations {
             query?: {
                 /** @description Whether to add progress marks between the plans and at the end. */
                 hasMarks?: boolean;
-                /** @description Whether each line also has the revision of its plan. If you import such a line after an edit, it overwrites nobody else's change. */
+                /** @description Whether each line includes the plan's revision. If you edit such a line and import it, it cannot overwrite someone else's change. */
                 hasRevisions?: boolean;
                 /**
                  * @description Resumes an export after the mark with this token.
@@ -4908,7 +4908,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The plans, the least recently changed first. */
+            /** @description The plans, least recently changed first. */
             200: {
                 headers: {
                     /** @description The position to continue from with `changes`. */
