@@ -105,7 +105,7 @@ export async function removeExamples(target: Target): Promise<void> {
   });
   const count = (outcome: string) => outcomes.filter((each) => each === outcome).length;
   if (count('removed') + count('changed') === 0) return;
-  const kept = count('changed') > 0 ? ` Kept ${count('changed')} that somebody has changed.` : '';
+  const kept = count('changed') > 0 ? ` Kept ${count('changed')} that someone changed.` : '';
   target.print(`Removed ${count('removed')} example plans.${kept}`);
 }
 
@@ -130,7 +130,7 @@ async function send(
     throwUnreachable('The API', cause),
   );
   if (answer.status < 300 || tolerated.includes(answer.status)) return answer;
-  throw new CliError(`${method} ${path} answered ${answer.status}: ${answer.text}`);
+  throw new CliError(`${method} ${path} returned ${answer.status}: ${answer.text}`);
 }
 
 async function writeNew(
@@ -155,7 +155,7 @@ async function writeNew(
   const created = answers.filter(({ outcome }) => outcome === 'created').length;
   const known = answers.length - created;
   if (created > 0) await untilSearchable(target, answers);
-  print(`${source}: ${created} plans were written${known > 0 ? `, ${known} were there already` : ''}`);
+  print(`${source}: ${created} plans were written${known > 0 ? `, ${known} already existed` : ''}`);
 }
 
 /** People search next, so a list that waits for the newest plan is requested first. */

@@ -48,7 +48,7 @@ export async function read(api: Api, path: string, request?: Request): Promise<A
   const answer = await call(api, 'GET', path, request);
   if (answer.status === 404) return undefined;
   if (answer.status === 200) return answer;
-  throw new Error(`GET ${path} was answered ${answer.status}: ${answer.text}`);
+  throw new Error(`GET ${path} returned ${answer.status}: ${answer.text}`);
 }
 
 /** Reads all pages of a list, which is empty if it does not exist. */

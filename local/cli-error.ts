@@ -7,7 +7,7 @@ export { ExplainedError as CliError };
 /** Handles a rejection of `fetch`. */
 export function throwUnreachable(what: string, cause: unknown): never {
   const remedy = isProduction
-    ? 'Check that it is running, and its address in the settings.'
+    ? 'Check that it is running and that its address in the settings is correct.'
     : `Check it with ${program} status, or start it with ${program} up.`;
-  throw new ExplainedError(`${what} does not respond. ${remedy}`, { cause });
+  throw new ExplainedError(`${what} is not responding. ${remedy}`, { cause });
 }

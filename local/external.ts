@@ -33,9 +33,9 @@ export function findFaults(endpoints: Endpoints, service: Service): Promise<(str
       const name = `${variables[service]}: ${hidePasswords(url.href)}`;
       try {
         const isReady = await probes[service](address, AbortSignal.timeout(timeoutMs));
-        return isReady ? undefined : `${name} answers with an error.`;
+        return isReady ? undefined : `${name} responded with an error.`;
       } catch (error) {
-        return `${name} does not respond (${toReason(error)}).`;
+        return `${name} is not responding (${toReason(error)}).`;
       }
     }),
   );
@@ -50,7 +50,7 @@ export async function requireExternal(
   const faults = found.filter((each) => !each.includes(undefined)).flat();
   if (faults.length === 0) return;
   throw new CliError(
-    `${faults.join('\n')}\nStart what is missing, or unset its variable: ${program} up then starts its own.`,
+    `${faults.join('\n')}\nStart the missing service, or unset its variable so that ${program} up starts its own.`,
   );
 }
 

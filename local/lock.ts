@@ -27,7 +27,7 @@ export async function withLock<T>(path: string, work: () => Promise<T>, signal?:
     signal?.removeEventListener('abort', stopWaiting);
     clearTimeout(notice);
     signal?.throwIfAborted();
-    if (done) throw new Error(`The lock ${path} cannot be taken.`);
+    if (done) throw new Error(`Could not acquire the lock ${path}.`);
     return await work();
   } finally {
     await holder.stdin.end();

@@ -56,13 +56,12 @@ export async function runMainJob({ elasticsearchUrl, ...target }: MainJobDeps) {
     title,
     ofPlan.hits,
     expected,
-    others === 0 ? '' : `and ${others} of other plans`,
+    others === 0 ? '' : `plus ${others} from other plans`,
   ]);
   const notes = [
     table([['query', 'hits', 'expected', ''], ...rows]),
-    !isAsWritten && `The plan ${objectId} was changed since it was written, so its hits are not compared.`,
-    failedIndices.length > 0 &&
-      `Shards of these indices failed, which other visible indices do: ${failedIndices.join(', ')}.`,
+    !isAsWritten && `The plan ${objectId} has changed since it was written, so its hits are not compared.`,
+    failedIndices.length > 0 && `Shards failed in these other visible indices: ${failedIndices.join(', ')}.`,
     !isFound && `The hits are not as expected. ${explanation}`,
   ];
   return { text: notes.filter(Boolean).join('\n\n'), isFound };
@@ -74,7 +73,7 @@ async function writePlan({ apiUrl, token, print }: Target): Promise<boolean> {
   const send = async (method: string, to: string, accepted: readonly number[], body?: unknown) => {
     const api = { url: apiUrl, token };
     const answer = await call(api, method, to, { body, withinMs: requestTimeoutMs }).catch((cause) => {
-      throw new CliError(`${apiUrl}${to} does not respond: ${toReason(cause)}`, { cause });
+      throw new CliError(`${apiUrl}${to} is not responding: ${toReason(cause)}`, { cause });
     });
     if (accepted.includes(answer.status)) return answer;
     throw unexpected(`${method} ${to}`, answer);
@@ -87,7 +86,7 @@ async function writePlan({ apiUrl, token, print }: Target): Promise<boolean> {
   // Other plans have its objects.
   if (stored.status === 404) throw unexpected('POST /v1/plans', created);
   const isAsWritten = isNew || isDeepStrictEqual(JSON.parse(stored.text), plan);
-  report(isNew ? 'was written' : isAsWritten ? 'was there already' : 'was there already, changed');
+  report(isNew ? 'was written' : isAsWritten ? 'was already there' : 'was already there, with changes');
 
   for (const deadline = performance.now() + searchableWithinMs; ; await Bun.sleep(pollMs)) {
     const { text } = await send('GET', `${examplePath}/indexing`, [200]);
@@ -106,7 +105,7 @@ async function writePlan({ apiUrl, token, print }: Target): Promise<boolean> {
 }
 
 function unexpected(request: string, { status, text }: Pick<Answer, 'status' | 'text'>): CliError {
-  return new CliError(`${request} answered ${status}: ${text}`);
+  return new CliError(`${request} returned ${status}: ${text}`);
 }
 
 /** Searches all indices. Returns the number of hits, and the indices in an aggregation with this name. */

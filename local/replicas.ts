@@ -110,5 +110,5 @@ async function until<T>(what: string, find: () => Promise<T | undefined>): Promi
     if (found !== undefined) return found;
     await Bun.sleep(pollMs);
   }
-  throw new Error(`Redis has not had ${what} for ${settlesWithinMs / 1_000} s.`);
+  throw new Error(`Redis did not have ${what} within ${settlesWithinMs / 1_000} s.`);
 }

@@ -46,7 +46,7 @@ export interface Started {
 export class InstanceInUseError extends CliError {
   constructor({ name }: Instance) {
     super(
-      `The ${name} instance is in use by another ${program} command. If not: PLANBASE_INSTANCE=${name} ${program} down`,
+      `The ${name} instance is in use by another ${program} command. If it is not, run: PLANBASE_INSTANCE=${name} ${program} down`,
     );
   }
 }

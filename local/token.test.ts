@@ -32,7 +32,7 @@ test('a token of another organisation is refused before anything is sent', async
   const open = (token: string, org: string, env = {}) => openApi({ token, org }, instance, env).newToken();
   const own = await issuer.sign({ org: 'a.example' });
   expect(await open(own, 'a.example')).toBe(own);
-  await expect(open(own, 'b.example')).rejects.toThrow('for the organisation a.example, not for b.example');
+  await expect(open(own, 'b.example')).rejects.toThrow('for the organization a.example, not for b.example');
   // Operators may use the plans of all.
   const admin = await issuer.sign({ org: 'a.example', scope: 'plans:admin' });
   expect(await open(admin, 'b.example')).toBe(admin);

@@ -39,7 +39,8 @@ export async function fetchToken(
     : { id: developmentClient, secret: clientSecret(instance) };
   const metadata = `${authIssuer.replace(/\/$/, '')}/.well-known/openid-configuration`;
   const { token_endpoint: endpoint } = await callIssuer(authIssuer, metadata);
-  if (endpoint === undefined) throw new CliError(`The issuer ${authIssuer} has no token endpoint.`);
+  if (endpoint === undefined)
+    throw new CliError(`The identity provider ${authIssuer} has no token endpoint.`);
   // RFC 6749 §2.3.1: both are form-encoded before they become Basic credentials.
   const credentials = [client.id, client.secret].map(encodeURIComponent).join(':');
   const body = new URLSearchParams({ grant_type: 'client_credentials', ...request });
@@ -58,7 +59,7 @@ export async function fetchToken(
   });
   if (answer.access_token !== undefined) return answer.access_token;
   const reason = answer.error_description ?? answer.error ?? answer.status;
-  throw new CliError(`The issuer ${authIssuer} gives no token: ${reason}.`);
+  throw new CliError(`The identity provider ${authIssuer} did not issue a token: ${reason}.`);
 }
 
 /** What an issuer answers: OpenID Connect Discovery 1.0 §3, RFC 6749 §5.1 and §5.2. */
@@ -71,7 +72,7 @@ interface Answer {
 
 async function callIssuer(issuer: string, url: string, init: RequestInit = {}) {
   const response = await fetch(url, { ...init, signal: AbortSignal.timeout(timeoutMs) }).catch((cause) =>
-    throwUnreachable(`The issuer ${issuer}`, cause),
+    throwUnreachable(`The identity provider ${issuer}`, cause),
   );
   return { status: response.status, ...((await response.json()) as Answer) };
 }
@@ -81,7 +82,7 @@ function clientFromEnvironment(issuer: string, env: Environment) {
   const secret = env['AUTH_CLIENT_SECRET'];
   if (!id || !secret) {
     throw new CliError(
-      `Tokens of ${issuer} need a client: set AUTH_CLIENT_ID and AUTH_CLIENT_SECRET, or unset AUTH_ISSUER.`,
+      `Getting a token from ${issuer} requires a client. Set AUTH_CLIENT_ID and AUTH_CLIENT_SECRET, or unset AUTH_ISSUER.`,
     );
   }
   return { id, secret };
@@ -95,7 +96,7 @@ export function requireOrg(token: string, org: string, env: Environment): void {
   if (env['AUTH_ORGS'] === 'off') return;
   const access = tryReadAccess(token, env);
   if (access?.org === undefined || access.org === org || access.scopes.has('plans:admin')) return;
-  throw new CliError(`The token is for the organisation ${access.org}, not for ${org}.`);
+  throw new CliError(`The token is for the organization ${access.org}, not for ${org}.`);
 }
 
 function tryReadAccess(token: string, env: Environment) {
@@ -128,5 +129,5 @@ export function readClaim(token: string, name: keyof typeof options): string {
   } catch {
     // Not every token can be read.
   }
-  throw new CliError(`The token does not show its claim "${name}". Use ${options[name]} instead.`);
+  throw new CliError(`The token does not reveal its "${name}" claim. Use ${options[name]} instead.`);
 }

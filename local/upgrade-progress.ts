@@ -10,9 +10,10 @@ interface LogLine {
 }
 
 const texts: Readonly<Record<string, (line: LogLine) => string>> = {
-  'upgrading store': ({ left }) => `upgrading the data of an earlier version: ${left} plans and changes left`,
+  'upgrading store': ({ left }) => `upgrading data from an earlier version: ${left} plans and changes left`,
   'store upgraded': () => 'data upgraded',
-  'rebuild started': () => 'rebuilding the search index for this version; searches use the old one meanwhile',
+  'rebuild started': () =>
+    'rebuilding the search index for this version; searches use the old one until it is done',
 };
 
 /** Prints the progress of an upgrade of the data, from the logs of the processes. Returns a function that stops this. */

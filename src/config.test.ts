@@ -105,7 +105,7 @@ test('reads a value from a file, and rejects setting both', () => {
   expect(read(variables).redisUrl).toBe('redis://user:secret@elsewhere:6379');
   expect(listWarnings(read(variables), variables)).toEqual([]);
   expect(() => read({ REDIS_URL_FILE: file })).toThrow(
-    'REDIS_URL and REDIS_URL_FILE are both given: give one',
+    'REDIS_URL and REDIS_URL_FILE are both set; set only one',
   );
   rmSync(file);
   expect(() => read(variables)).toThrow('REDIS_URL_FILE names a file that cannot be read: ENOENT');

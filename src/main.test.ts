@@ -12,7 +12,7 @@ test('--help names the roles and the commands', () => {
 test.each([
   [['relays'], 'Unknown command: relays.'],
   [['constructor'], 'Unknown command: constructor.'],
-  [['backup'], 'Give one folder.\n\nbun src/main.ts backup DIR'],
+  [['backup'], 'Specify one folder.\n\nbun src/main.ts backup DIR'],
 ])('%j is a usage error', (args, message) => {
   const { exitCode, stderr } = run(...args);
   expect([exitCode, `${stderr}`]).toEqual([2, expect.stringContaining(message)]);

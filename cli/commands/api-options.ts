@@ -7,7 +7,7 @@ import type { Api } from '../import/api.ts';
 /** Options of commands that also work with another API. */
 export const apiOptions = {
   url: { value: 'URL', text: 'URL of another API.' },
-  token: { value: 'TOKEN', text: 'Bearer token. Default: a token of the development issuer.' },
+  token: { value: 'TOKEN', text: 'Bearer token. Default: a token from the development identity provider.' },
 } as const satisfies Options;
 
 /**

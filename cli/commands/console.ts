@@ -13,30 +13,30 @@ import { userPath } from '../user-path.ts';
 
 export const devConsole = defineCommand(
   'console',
-  'send searches in the syntax of the Kibana Dev Console',
+  'send searches in Kibana Dev Console syntax',
   {
     purpose:
       'Sends requests from a file or the terminal and prints the responses. A request is a line such as ' +
-      '"GET _search", followed by JSON; # and // start comments. In a terminal, an empty line sends it, arrow up ' +
-      'recalls earlier lines, and Ctrl-D exits. Searches are sent to POST /v1/search, paths below /v1 unchanged.',
+      '"GET _search", followed by JSON; # and // start comments. In a terminal, an empty line sends it, the up arrow ' +
+      'recalls earlier lines, and Ctrl-D exits. Searches go to POST /v1/search; paths under /v1 are sent as is.',
     operands: [['[FILE]', 'A file with requests, or - for standard input. Default: the terminal.']],
     options: {
       direct: { text: 'Send requests to Elasticsearch instead of the API.' },
-      json: { text: 'Print answers as JSON instead of tables.' },
+      json: { text: 'Print responses as JSON instead of tables.' },
       org: {
         default: defaultTokenRequest.org,
         value: 'ORG',
-        text: 'The organisation whose plans are searched.',
+        text: 'The organization whose plans to search.',
       },
       url: { value: 'URL', text: 'URL of another API. Requires --token.' },
-      token: { value: 'TOKEN', text: 'Bearer token for --url, with the scope plans:read.' },
+      token: { value: 'TOKEN', text: 'Bearer token for --url, with the plans:read scope.' },
     },
     exitCodes: '1 also if a request from a file failed.',
     examples: ['console', 'console queries.txt', 'console queries.txt --direct --json'],
   },
   async ({ values, operands, env }) => {
     const instance = chooseInstance(env);
-    if (operands.length > 1) throw new CliError('Give one file only.');
+    if (operands.length > 1) throw new CliError('Specify only one file.');
     if (values.url !== undefined && values.direct)
       throw new CliError('--direct cannot be combined with --url.');
     if (values.url !== undefined && values.token === undefined) throw new CliError('--url requires --token.');

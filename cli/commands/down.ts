@@ -8,9 +8,9 @@ export const down = defineCommand(
   'down',
   'stop everything that up started',
   {
-    purpose: `Stops everything that ${program} up started. Keeps the data, unless --purge is given.`,
+    purpose: `Stops everything that ${program} up started. Keeps the data unless you pass --purge.`,
     options: {
-      purge: { text: 'Also delete all data of the instance.' },
+      purge: { text: "Also delete all of the instance's data." },
     },
     examples: ['down', 'down --purge'],
   },

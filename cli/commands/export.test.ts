@@ -44,7 +44,7 @@ async function run(...options: readonly string[]) {
 test('writes the chosen plans, and names those that a table cannot hold', async () => {
   const file = join(folder, 'plans.csv');
   const all = await run('--out', file);
-  expect(all.output).toContain('12xvxc345ssdsds-508-1 does not fit into a table: it has no planYear.');
+  expect(all.output).toContain('12xvxc345ssdsds-508-1 does not fit in a table: it has no planYear.');
   expect([all.code, (await Bun.file(file).text()).split('\r\n').length]).toEqual([1, 4]);
   expect(await run('--year', '2026', '--state', 'TX', '--org', 'example.com', '--out', file)).toMatchObject({
     code: 0,

@@ -20,13 +20,13 @@ export const exportPlans = defineCommand(
   'export plans to a file',
   {
     purpose:
-      'Writes plans to a table with one row for each benefit (.xlsx or .csv), or one per line as JSON (.ndjson). The ' +
-      'command import reads all of them. A plan that a table cannot hold completely is left out, and named with the reason.',
+      'Writes plans as a table with one row per benefit (.xlsx or .csv), or as JSON with one plan per line (.ndjson). The ' +
+      'import command reads all three. A plan that does not fit in a table is left out and listed with the reason.',
     options: {
-      out: { value: 'FILE', text: 'The file: .xlsx, .csv or .ndjson.' },
-      state: { value: 'STATE', text: 'Only plans of this state, such as TX.' },
-      year: { value: 'YEAR', text: 'Only plans of this year.' },
-      org: { value: 'ORG', text: 'Only plans of this organization.' },
+      out: { value: 'FILE', text: 'The output file: .xlsx, .csv, or .ndjson.' },
+      state: { value: 'STATE', text: 'Only plans in this state, such as TX.' },
+      year: { value: 'YEAR', text: 'Only plans for this plan year.' },
+      org: { value: 'ORG', text: 'Only plans that belong to this organization.' },
       ...apiOptions,
     },
     exitCodes: '1 if a plan was left out, 130 if interrupted.',
@@ -36,12 +36,14 @@ export const exportPlans = defineCommand(
     const instance = chooseInstance(env);
     const [, kind] = /\.(xlsx|csv|ndjson)$/.exec(values.out ?? '') ?? [];
     if (values.out === undefined || kind === undefined)
-      throw new CliError('Name the file: --out plans.xlsx, plans.csv or plans.ndjson.');
+      throw new CliError('Specify the output file: --out plans.xlsx, plans.csv, or plans.ndjson.');
     const state = values.state === undefined ? undefined : toState(values.state);
     if (values.state !== undefined && state === undefined)
-      throw new CliError(`There is no state "${values.state}". Give its code or name, such as TX or Texas.`);
+      throw new CliError(
+        `There is no state "${values.state}". Use a postal code or name, such as TX or Texas.`,
+      );
     if (values.year !== undefined && !/^\d{4}$/.test(values.year))
-      throw new CliError(`"${values.year}" is not a year. Give one such as 2026.`);
+      throw new CliError(`"${values.year}" is not a year. Use four digits, such as 2026.`);
     const out = userPath(values.out);
     const premiumsFile = out.replace(/csv$/, 'premiums.csv');
     const table = kind === 'ndjson' ? undefined : new PlanTable();
@@ -55,7 +57,7 @@ export const exportPlans = defineCommand(
         (state ?? plan.state) === plan.state &&
         (values.year ?? String(plan.planYear)) === String(plan.planYear);
       const loss = isWanted ? table?.add({ plan, revision }) : undefined;
-      if (loss !== undefined) bar.say(`${plan.objectId} does not fit into a table: ${loss}.`);
+      if (loss !== undefined) bar.say(`${plan.objectId} does not fit in a table: ${loss}.`);
       if (loss !== undefined) left++;
       else if (isWanted) written++;
       bar.at({ done: written, total: undefined, text: `${written} plans` });
@@ -77,7 +79,7 @@ export const exportPlans = defineCommand(
     console.error(`${written} plans exported to ${out}.`);
     if (kind === 'csv' && table?.hasPremiums)
       console.error(`Their rates are in ${premiumsFile}. Import both in one command.`);
-    if (left > 0) console.error(`${left} plans are left out. An .ndjson file can hold them.`);
+    if (left > 0) console.error(`${left} plans were left out. An .ndjson file can hold them.`);
     return left > 0 ? 1 : 0;
   },
 );

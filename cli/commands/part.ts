@@ -8,14 +8,14 @@ import { type Command, type Content, defineCommand } from '../../src/commands/co
 const part = ['<part>', `A name from ${program} status, such as relay or es02.`] as const;
 const signal = ['[signal]', 'The signal, such as TERM or SIGSTOP. Default: SIGKILL.'] as const;
 
-export const start = partCommand('start', 'start a part that was stopped', {
-  purpose: 'Starts a part of the running instance that was stopped, and waits until it is ready.',
+export const start = partCommand('start', 'start a stopped part', {
+  purpose: 'Starts a stopped part of the running instance and waits until it is ready.',
   operands: [part],
   examples: ['start relay'],
 });
 
 export const stop = partCommand('stop', 'stop a part until it is started again', {
-  purpose: `Stops a part of the running instance. It stays down until ${program} start.`,
+  purpose: `Stops a part of the running instance. It stays down until you run ${program} start.`,
   operands: [part],
   examples: ['stop es02'],
 });

@@ -17,7 +17,7 @@ export const status = defineCommand(
   'show the state of every engine and process',
   {
     purpose:
-      'Prints the pid, port, health and restarts of every engine and process, and which Redis is the primary if there are several.',
+      'Prints the pid, port, health, and restart count of every engine and process. With Redis replicas, also shows the primary.',
     options: {
       json: { text: 'Print one JSON object.' },
     },
@@ -42,7 +42,7 @@ export const status = defineCommand(
       const names = ['name', 'state', 'pid', 'port', 'health', 'restarts'] as const;
       const rows = [...external, ...now.parts].map((part) => names.map((name) => part[name] ?? '-'));
       console.log(table([names, ...rows]));
-      if (primary !== undefined) console.log(`\nThe primary of Redis is ${primary}.`);
+      if (primary !== undefined) console.log(`\nThe Redis primary is ${primary}.`);
     }
     return now === undefined ? notRunning : 0;
   },

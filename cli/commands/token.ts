@@ -7,12 +7,16 @@ export const token = defineCommand(
   'print a bearer token, valid for 8 hours',
   {
     purpose:
-      'Prints a bearer token on the last line. With AUTH_ISSUER, requests it from that issuer, which decides ' +
-      'its scopes and organisation. This needs AUTH_CLIENT_ID and AUTH_CLIENT_SECRET.',
+      'Prints a bearer token on the last line. If AUTH_ISSUER is set, the token comes from that identity provider, which ' +
+      'determines its scopes and organization. That requires AUTH_CLIENT_ID and AUTH_CLIENT_SECRET.',
     options: {
       scope: { default: defaultTokenRequest.scope, value: '"SCOPE …"', text: 'Scopes, separated by spaces.' },
-      org: { default: defaultTokenRequest.org, value: 'ORG', text: 'Organisation of the token.' },
-      subject: { default: defaultTokenRequest.subject, value: 'NAME', text: 'Subject of the token.' },
+      org: { default: defaultTokenRequest.org, value: 'ORG', text: "The token's organization." },
+      subject: {
+        default: defaultTokenRequest.subject,
+        value: 'NAME',
+        text: "The token's subject (user name).",
+      },
     },
     examples: ['token', 'token --scope "plans:read plans:admin" --org other.example'],
   },

@@ -24,20 +24,20 @@ export const up = defineCommand(
   'start everything and check that it works',
   {
     purpose:
-      'Installs missing engines, starts them and the processes of Planbase, writes example plans, unless the store ' +
-      'has others, and finds one with eight queries. Then follows the logs until you press Ctrl-C, which stops ' +
+      'Installs missing engines, starts them and Planbase, loads example plans (unless the store already has other ' +
+      'plans), and finds one with eight queries. Then follows the logs until you press Ctrl-C, which stops ' +
       'everything. If the plan is not found, everything keeps running and the exit code is 1.',
     options: {
       detach: { text: `Run in the background. Stop with ${program} down.` },
       engines: {
         value: 'containers|packages',
-        text: 'How to run Redis, RabbitMQ and Elasticsearch. Default: as before; at first as containers if Docker can run them.',
+        text: 'How to run Redis, RabbitMQ, and Elasticsearch. Default: the same as last time; the first time, containers if Docker can run them.',
       },
       public: {
-        text: `Let anybody read the current plans of ${defaultAccount.org} and get quotes, without a token.`,
+        text: `Let anyone read the current plans of ${defaultAccount.org} and get quotes, without a token.`,
       },
       replicas: {
-        text: 'Run three Redis with three Sentinels, from packages. They stay until their data is deleted.',
+        text: 'Run three Redis servers and three Sentinels, from packages. Later starts keep them until you delete their data.',
       },
     },
     examples: ['up', 'up --detach', 'up --public', 'up --engines packages', 'up --replicas'],
@@ -54,7 +54,7 @@ export const up = defineCommand(
     if (engines !== wanted) throw new CliError(`--engines must be ${engineKinds.join(' or ')}.`);
     if (engines === 'containers' && instance.hasReplicas)
       throw new CliError(
-        'Redis has replicas only with --engines packages. For containers, see docs/containers.md.',
+        'Redis replicas require --engines packages. For containers, see docs/containers.md.',
       );
     const begin = performance.now();
     const print: Print = (text) => console.log(`${seconds(performance.now() - begin).padStart(8)}  ${text}`);
@@ -129,7 +129,7 @@ async function mainJob(
     const isOwn = await hasOwnPlans({ redisUrl, names }, { instance, token });
     if (isOwn && (await read({ url: apiUrl, token }, examplePath)) === undefined) {
       console.log(
-        `\nThe store has plans, so no examples were written.\n\n${describeAddresses(instance, env)}`,
+        `\nThe store already has plans, so no examples were written.\n\n${describeAddresses(instance, env)}`,
       );
       return 0;
     }

@@ -24,5 +24,5 @@ POST _search
 
 test('rejects invalid text with its line number', () => {
   expect(() => parseConsole('\n{ "query": {} }')).toThrow('Line 2 is not a request');
-  expect(() => parseConsole('GET _search\n{ "query": }')).toThrow('request in line 1 is not JSON');
+  expect(() => parseConsole('GET _search\n{ "query": }')).toThrow('request on line 1 is not JSON');
 });

@@ -43,7 +43,7 @@ function parseBody(lines: readonly string[], line: number): string | undefined {
     return text;
   } catch (error) {
     throw new CliError(
-      `The body of the request in line ${line} is not JSON: ${error instanceof Error ? error.message : error}.`,
+      `The body of the request on line ${line} is not JSON: ${error instanceof Error ? error.message : error}.`,
     );
   }
 }

@@ -49,6 +49,6 @@ function forApi(request: ConsoleRequest): ConsoleRequest {
   if (search.test(path)) return { ...request, method: 'POST', path: 'v1/search', body };
   if (path.startsWith('v1/')) return request;
   throw new CliError(
-    `The API has no ${path} (line ${line}): use _search or a path below /v1, or --direct for Elasticsearch.`,
+    `The API has no ${path} (line ${line}): use _search or a path under /v1, or --direct for Elasticsearch.`,
   );
 }

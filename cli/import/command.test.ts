@@ -228,7 +228,7 @@ test('--dry-run prints what would change, and stores nothing', async () => {
   const invalid = await run('{"objectId":"x"}\n', '--dry-run');
   expect([invalid.code, invalid.printed]).toEqual([
     1,
-    expect.stringContaining('invalid  line 1: Fix the places'),
+    expect.stringContaining('invalid  line 1: Fix the problems'),
   ]);
 });
 

@@ -7,29 +7,29 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: Writes fail with 503
-          description: Redis is unreachable, full or too slow, or the stream has reached STREAM_BYTES.
+          summary: Writes are failing with 503
+          description: Redis is unreachable, full, or too slow, or the stream has reached STREAM_BYTES.
       - alert: PlanbaseNoApi
         expr: (count(planbase_info{role="api"}) or vector(0)) == 0
         for: 2m
         labels: { severity: page }
         annotations:
           summary: No API process is up
-          description: Prometheus reaches none of them, so nothing counts the requests that fail.
+          description: Prometheus cannot reach any API process, so failed requests are not being counted.
       - alert: PlanbaseProcessDown
         expr: up{job="planbase"} == 0
         for: 5m
         labels: { severity: ticket }
         annotations:
           summary: '{{ $labels.instance }} is down'
-          description: Other processes of its role do its work, if there are any.
+          description: Other processes with the same role take over its work, if there are any.
       - alert: PlanbaseErrors
         expr: sum by (operation) (rate(planbase_http_requests_total{status=~"5.."}[5m])) > 0
         for: 5m
         labels: { severity: page }
         annotations:
-          summary: '{{ $labels.operation }} returns server errors'
-          description: See the log lines `request` with a 5xx status.
+          summary: '{{ $labels.operation }} is returning server errors'
+          description: See the `request` log lines with a 5xx status.
       - alert: PlanbaseNotSearchable
         expr: max by (projection) (planbase_pending_oldest_age_seconds) > 60
         for: 2m
@@ -49,8 +49,8 @@ groups:
         for: 2m
         labels: { severity: page }
         annotations:
-          summary: '{{ $labels.part }} is paused because a dependency fails'
-          description: See the log line `paused` of that process.
+          summary: '{{ $labels.part }} is paused because a dependency is failing'
+          description: See that process's `paused` log line.
       - alert: PlanbaseChangesFailed
         expr: max(planbase_dead_letters) > 0 or max by (projection) (planbase_failed) > 0
         labels: { severity: ticket }
@@ -61,45 +61,45 @@ groups:
         expr: max(planbase_issuer_keys_age_seconds) > 3600
         labels: { severity: page }
         annotations:
-          summary: The token issuer is unreachable
-          description: Tokens are verified with old keys. After AUTH_KEYS_KEEP_MS, new tokens are answered 503.
+          summary: The identity provider is unreachable
+          description: Tokens are verified with cached keys. After AUTH_KEYS_KEEP_MS, requests with new tokens fail with 503.
       - alert: PlanbaseStreamDamaged
         expr: sum by (reader) (increase(planbase_unreadable_entries_total[1h])) > 0
         labels: { severity: ticket }
         annotations:
-          summary: An entry of the change stream is unreadable
+          summary: A change stream entry is unreadable
           description: The log line `unreadable stream entry, skipped` has its revision.
       - alert: PlanbaseWritesLost
         expr: sum(increase(planbase_redis_losses_total[1h])) > 0
         labels: { severity: page }
         annotations:
           summary: Redis has lost confirmed writes
-          description: The log line `redis has lost confirmed writes` has the last revision that was known, and the one that Redis has now.
+          description: The log line `redis has lost confirmed writes` shows the last known revision and the one Redis has now.
       - alert: PlanbaseRedisMemory
         expr: max(planbase_redis_memory_bytes) > 0.8 * max(planbase_redis_memory_limit_bytes)
         for: 5m
         labels: { severity: page }
         annotations:
           summary: Redis is running out of memory
-          description: Above 90 %, creates and growing writes are answered 503. Delete plans, or raise maxmemory.
+          description: Above 90%, creates and updates that make a plan larger fail with 503. Delete plans or raise maxmemory.
       - alert: PlanbaseStreamNearlyFull
         expr: max(planbase_stream_bytes) > 0.8 * max(planbase_stream_limit_bytes)
         labels: { severity: page }
         annotations:
           summary: The change stream is nearly full
-          description: The relay or the history is behind. At the limit, writes are answered 503.
+          description: The relay or the history is behind. At the limit, writes fail with 503.
       - alert: PlanbaseCacheStale
         expr: planbase_tail_age_seconds > 1
         for: 1m
         labels: { severity: ticket }
         annotations:
-          summary: 'The API process {{ $labels.instance }} does not follow the change stream'
+          summary: 'The API process {{ $labels.instance }} is not keeping up with the change stream'
           description: It cannot use its cache, so all reads go to Redis.
       - alert: PlanbaseRebuildStalled
         expr: max(planbase_rebuild_left) > 0 and max(planbase_rebuild_left) - max(planbase_rebuild_left offset 10m) == 0
         labels: { severity: ticket }
         annotations:
-          summary: The rebuild of the search index makes no progress
+          summary: The search index rebuild is not making progress
           description: No search consumer is running, or it is paused. Check planbase_paused{part="backfill"}.
       - alert: PlanbaseDrift
         expr: max(planbase_drift_plans) > 0
@@ -107,12 +107,12 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: The search index differs from the store
-          description: Somebody else writes to the index, or repairs fail.
+          description: Something other than Planbase is writing to the index, or repairs are failing.
       - alert: PlanbaseDriftUnchecked
         expr: max(planbase_drift_seen_age_seconds) > 300
         labels: { severity: ticket }
         annotations:
-          summary: The search index is not compared with the store
+          summary: The search index is not being checked against the store
           description: No search consumer is running, or none can reach Elasticsearch.
       - alert: PlanbaseContractViolated
         expr: sum(increase(planbase_http_contract_violations_total[1h])) > 0
@@ -126,4 +126,4 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: 'The process {{ $labels.instance }} needs more than one core'
-          description: Start another process of this role.
+          description: Start another process with this role.

@@ -21,9 +21,14 @@ const sections: Readonly<Record<string, readonly Panel[]>> = {
     panel('Requests', 'Responses by status.', 'reqps', {
       '{{status}}': rate('planbase_http_requests_total', 'status'),
     }),
-    panel('Duration, 99th percentile', 'From the headers of a request to its response.', 's', {
-      '{{operation}}': percentile99('planbase_http_request_duration_seconds', 'le, operation'),
-    }),
+    panel(
+      'Duration, 99th percentile',
+      'Time from receiving the request headers to sending the response.',
+      's',
+      {
+        '{{operation}}': percentile99('planbase_http_request_duration_seconds', 'le, operation'),
+      },
+    ),
     panel('Writes', 'Writes by outcome. `failed` means a 503 response.', 'wps', {
       '{{outcome}}': rate('planbase_commits_total', 'outcome'),
     }),
@@ -33,7 +38,7 @@ const sections: Readonly<Record<string, readonly Panel[]>> = {
     panel('Commit, 99th percentile', 'Duration of a write in Redis.', 's', {
       commit: percentile99('planbase_commit_duration_seconds'),
     }),
-    panel('Limited requests', 'Exports, imports, waits and searches in flight.', 'short', {
+    panel('Limited requests', 'Exports, imports, waits, and searches in flight.', 'short', {
       '{{limit}}': 'sum by (limit) (planbase_limited_requests)',
     }),
   ],
@@ -47,14 +52,14 @@ const sections: Readonly<Record<string, readonly Panel[]>> = {
     panel('Oldest pending', 'Time since the oldest pending change was committed.', 's', {
       '{{projection}}': 'max by (projection) (planbase_pending_oldest_age_seconds)',
     }),
-    panel('Lag, 99th percentile', 'From the commit of a change until it is visible in the projection.', 's', {
+    panel('Lag, 99th percentile', 'Time from commit until a change is visible in the projection.', 's', {
       shown: percentile99('planbase_projection_lag_seconds', 'le, job'),
       announced: percentile99('planbase_relay_lag_seconds'),
     }),
     panel('Queues', 'Messages that are ready in RabbitMQ. Each has up to 100 changes.', 'short', {
       '{{queue}}': 'max by (queue) (planbase_queue_messages)',
     }),
-    panel('Bulk items', 'Items of bulk requests, by result.', 'ops', {
+    panel('Bulk items', 'Bulk request items, by result.', 'ops', {
       '{{result}}': rate('planbase_bulk_items_total', 'result'),
     }),
     panel('Bulk, 99th percentile', 'Duration of a bulk request.', 's', {
@@ -62,7 +67,7 @@ const sections: Readonly<Record<string, readonly Panel[]>> = {
     }),
   ],
   Problems: [
-    panel('Paused', '1 while a part of a process is paused because a dependency fails.', 'short', {
+    panel('Paused', '1 while a part of a process is paused because a dependency is failing.', 'short', {
       '{{part}}': 'max by (part) (planbase_paused)',
     }),
     panel('Failed', 'Dead letters, and changes that a projection rejected.', 'short', {
@@ -73,15 +78,15 @@ const sections: Readonly<Record<string, readonly Panel[]>> = {
       plans: 'max(planbase_drift_plans)',
       documents: 'max(planbase_drift_documents)',
     }),
-    panel('Stream', 'Size of the change stream, and its limit.', 'bytes', {
+    panel('Stream', 'Change stream size and its limit.', 'bytes', {
       stream: 'max(planbase_stream_bytes)',
       limit: 'max(planbase_stream_limit_bytes)',
     }),
-    panel('Redis memory', 'Memory of Redis, and its limit.', 'bytes', {
+    panel('Redis memory', 'Redis memory usage and its limit.', 'bytes', {
       used: 'max(planbase_redis_memory_bytes)',
       limit: 'max(planbase_redis_memory_limit_bytes)',
     }),
-    panel('Rebuild', 'Plans that the rebuild must still write.', 'short', {
+    panel('Rebuild', 'Plans that the rebuild has yet to write.', 'short', {
       left: 'max(planbase_rebuild_left)',
     }),
   ],

@@ -27,7 +27,7 @@ const minMissing = 3;
 export function listFaults(validate, patternWords = {}) {
   return (value) => {
     if (isNested(value) && hasLongPath(value, 0))
-      return [{ pointer: '', detail: 'has values below names that are too long' }];
+      return [{ pointer: '', detail: 'has errors under property names that are too long' }];
     if (validate(value)) return none;
     const reported = validate.errors.filter(({ keyword }) => !ignored.has(keyword));
     // An empty text has no wrong characters.
@@ -55,8 +55,8 @@ export function listFaults(validate, patternWords = {}) {
 /** Null and an empty text often stand for a missing value. */
 function adviceOn(value, { instancePath }) {
   const found = valueAt(value, instancePath);
-  if (found === null) return ', not null; leave out what has no value';
-  return found === '' ? '; leave out what has no value' : '';
+  if (found === null) return ', not null; omit it if it has no value';
+  return found === '' ? '; omit it if it has no value' : '';
 }
 
 function isEmptyText({ keyword, params }) {
@@ -73,7 +73,7 @@ function correctDay(detail, value, { keyword, instancePath }) {
   if (names.length === 0) return detail;
   const text = valueAt(value, instancePath);
   const isDay = typeof text === 'string' && names.some((name) => dateForms[name].test(text));
-  return isDay ? 'is a day that does not exist' : detail;
+  return isDay ? 'is a date that does not exist' : detail;
 }
 
 /** @param value a list or an object */
@@ -199,7 +199,7 @@ function detailOf({ keyword, params, message }, patternWords) {
       return `is required together with ${params.property}`;
     case 'additionalProperties':
       return params.allowed.length > 0
-        ? `is not an allowed property; allowed are ${params.allowed.join(', ')}`
+        ? `is not an allowed property; allowed properties are ${params.allowed.join(', ')}`
         : 'is not an allowed property';
     case 'type':
       return `must be ${[params.type].flat().map(withArticle).join(' or ')}`;

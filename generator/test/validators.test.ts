@@ -7,7 +7,7 @@ const { checkBook = () => [] } = await importChecks(files.get('routes/validators
 
 const book = { isbn: '123', title: 'A' };
 const surplus =
-  'is not an allowed property; allowed are isbn, title, subtitle, pages, published, language, extent, chapters';
+  'is not an allowed property; allowed properties are isbn, title, subtitle, pages, published, language, extent, chapters';
 
 test.each<[string, unknown, string[]]>([
   ['accept valid values', { ...book, subtitle: null, extent: 3, published: '2024-02-29' }, []],
@@ -48,7 +48,7 @@ test.each<[string, unknown, string[]]>([
   [
     'report one error for an empty text',
     { ...book, isbn: '' },
-    ['/isbn must have at least 1 character; leave out what has no value'],
+    ['/isbn must have at least 1 character; omit it if it has no value'],
   ],
   [
     'skip the items of a list that is too long',
@@ -133,7 +133,7 @@ test.each<[string, string, unknown, string[]]>([
     'each error of an object with a known property',
     'closed',
     { a: 1, id: '1' },
-    ['/b is required', '/c is required', '/id is not an allowed property; allowed are a, b, c'],
+    ['/b is required', '/c is required', '/id is not an allowed property; allowed properties are a, b, c'],
   ],
   ['each error of an empty object', 'closed', {}, ['/a is required', '/b is required', '/c is required']],
 ])('reports %s', (_, name, value, faults) => {

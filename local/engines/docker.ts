@@ -3,7 +3,7 @@ import { type CommandOptions, runCommand } from '../run-command.ts';
 
 /** Runs a Docker command and returns its output. Throws a CliError with Docker's message if it fails. */
 export async function docker(args: readonly string[], options: CommandOptions = {}): Promise<string> {
-  if (Bun.which('docker') === null) throw new CliError('There is no docker on the PATH.');
+  if (Bun.which('docker') === null) throw new CliError('docker was not found on the PATH.');
   const failure = `docker ${args.join(' ')} failed:`;
   return (await runCommand(['docker', ...args], { ...options, failure })).trim();
 }

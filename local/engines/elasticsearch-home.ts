@@ -110,7 +110,7 @@ async function compileAnalysis(home: string, signal?: AbortSignal): Promise<void
   const lib = join(home, 'lib');
   const classes = join(home, 'classes');
   const jars = (await readdir(lib)).map((jar) => join(lib, jar)).join(delimiter);
-  const failure = 'Java could not compile a module of Elasticsearch. Install a JDK from 17 to 23.';
+  const failure = 'Java could not compile an Elasticsearch module. Install a JDK, version 17 to 23.';
   const runTool = (tool: string, ...options: readonly string[]) =>
     runCommand([findJava() ?? 'java', '-m', tool, ...options], { failure, signal, timeoutMs });
   await runTool('jdk.compiler/com.sun.tools.javac.Main', '-cp', jars, '-d', classes, analysisSource);

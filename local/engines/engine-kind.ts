@@ -52,7 +52,7 @@ export async function provideEngines(
   const former = readEngineKind(instance);
   if (former !== undefined && wanted !== undefined && former !== wanted) {
     throw new CliError(
-      `This instance has data from ${former}. To start with ${wanted}, delete them: ${program} down --purge`,
+      `This instance has data from ${former}. To start with ${wanted}, delete the data: ${program} down --purge`,
     );
   }
   const required = wanted ?? former;
@@ -63,7 +63,7 @@ export async function provideEngines(
       await pullImages(instance, external, print, signal);
     } catch (error) {
       if (required !== undefined || !(error instanceof CliError)) throw error;
-      print(`${error.message}\nThe engines run from packages instead.`);
+      print(`${error.message}\nRunning the engines from packages instead.`);
       kind = 'packages';
     }
   }
@@ -76,11 +76,11 @@ export async function provideEngines(
 async function requireLocalDocker(): Promise<void> {
   const format = '{{.Name}} {{.SecurityOptions}}';
   const info = await docker(['info', '--format', format], { timeoutMs: dockerTimeoutMs }).catch(() => {
-    throw new CliError('Docker does not respond. To see why: docker info');
+    throw new CliError('Docker is not responding. To see why, run: docker info');
   });
   // Docker in a virtual machine has another host name, and rootless Docker has its own network.
   if (info.startsWith(`${hostname()} `) && !/name=(rootless|userns)/.test(info)) return;
   throw new CliError(
-    'Docker runs in a virtual machine or without root, so its containers cannot use the network of this machine.',
+    'Docker runs in a virtual machine or in rootless mode, so its containers cannot use the host network.',
   );
 }

@@ -22,11 +22,13 @@ export function noticeMove(instance: Instance, print: Print): void {
   const former = existsSync(file) ? readFileSync(file, 'utf8') : undefined;
   if (former === engineFolder) return;
   const refuse = (where: string) => {
-    const otherwise = `Or begin without them: ${program} down --purge`;
-    throw new CliError(`This folder was moved, but not its plans. They are still in ${where}\n${otherwise}`);
+    const otherwise = `Or start over without them: ${program} down --purge`;
+    throw new CliError(
+      `This folder was moved, but its plans were not. They are still in ${where}\n${otherwise}`,
+    );
   };
   if (former !== undefined && readEngineKind(instance) === 'containers')
-    refuse('volumes of Docker with names of the former path. Move the folder back.');
+    refuse('Docker volumes named after the old path. Move the folder back.');
   if (former !== undefined && existsSync(former) && !existsSync(engineFolder))
     refuse(`${former}. Move them:\n  mkdir -p ${dirname(engineFolder)} && mv ${former} ${engineFolder}`);
   rmSync(join(engineFolder, 'rabbitmq', 'mnesia'), { recursive: true, force: true });

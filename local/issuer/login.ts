@@ -49,11 +49,11 @@ const page = `<!doctype html>
   [type=checkbox] { width: auto; }
 </style>
 <h1>Development login</h1>
-<p>Sign in as anybody. There is no password.</p>
+<p>Sign in as anyone. There is no password.</p>
 <form method="post">
-  <label>Subject <input name="subject" value="${defaultAccount.subject}" required autofocus></label>
-  <label>Organisation <input name="org" value="${defaultAccount.org}" required></label>
-  <label><input type="checkbox" name="operator"> Operator: also sees all other organisations</label>
+  <label>User name <input name="subject" value="${defaultAccount.subject}" required autofocus></label>
+  <label>Organization <input name="org" value="${defaultAccount.org}" required></label>
+  <label><input type="checkbox" name="operator"> Operator (can see all organizations)</label>
   <button>Sign in</button>
 </form>
 </html>

@@ -16,7 +16,7 @@ export function describePortOwner(port: number): string | undefined {
     const [, address = '', , state, , , , uid, , inode] = socket.trim().split(/\s+/);
     if (state !== listening || Number.parseInt(address.split(':')[1] ?? '', 16) !== port) continue;
     const pid = listPids().find((each) => holdsSocket(each, Number(inode)));
-    if (pid === undefined) return `a process of another user (uid ${uid})`;
+    if (pid === undefined) return `another user's process (uid ${uid})`;
     return `${readFileSync(`/proc/${pid}/comm`, 'utf8').trim()} (pid ${pid})`;
   }
   return undefined;

@@ -14,7 +14,7 @@ export async function stopSession(leader: ProcessIdentity, graceMs: number): Pro
   await within(graceMs, () => !isAlive(leader));
   signalEach(readSession(leader), 'SIGKILL');
   if (await within(killedWithinMs, () => readSession(leader).length === 0)) return;
-  throw new Error(`Process ${leader.pid} does not end, not even by SIGKILL.`);
+  throw new Error(`Process ${leader.pid} did not exit, even after SIGKILL.`);
 }
 
 /** Sends a signal to every process of the session. */

@@ -47,7 +47,7 @@ function find(partName: string): SupervisedPart {
   const found = supervised.find((each) => each.part.name === partName);
   if (found !== undefined) return found;
   throw new Error(
-    `There is no part "${partName}": there are ${supervised.map((each) => each.part.name).join(', ')}.`,
+    `There is no part "${partName}". Choose from ${supervised.map((each) => each.part.name).join(', ')}.`,
   );
 }
 

@@ -92,7 +92,7 @@ test('a retired part stays down and rejects further starts', async () => {
   const { supervised, states } = supervise(['sleep', '60']);
   await supervised.start();
   const retired = supervised.retire();
-  await expect(supervised.start()).rejects.toThrow('going down');
+  await expect(supervised.start()).rejects.toThrow('shutting down');
   await retired;
   expect(states()).toEqual(['starting', 'ready', 'stopping', 'stopped']);
 });
@@ -109,7 +109,7 @@ test('reports a part that crashes on every start, with the end of its log', asyn
   const { supervised } = supervise(['sh', '-c', 'echo the port is taken; exit 3'], {
     probe: async () => false,
   });
-  await expect(supervised.start()).rejects.toThrow(/dies whenever it is started[\s\S]*the port is taken/);
+  await expect(supervised.start()).rejects.toThrow(/exits every time it starts[\s\S]*the port is taken/);
 });
 
 test('reports a part that never becomes ready', async () => {

@@ -68,7 +68,8 @@ export class SupervisedPart {
   /** Starts the part if it is not running. Resolves and rejects like whenReady. */
   async start(): Promise<void> {
     if (this.#state === 'stopping') await this.#loop;
-    if (this.#retired) throw new Error(`${this.part.name} is not started: the instance is going down.`);
+    if (this.#retired)
+      throw new Error(`${this.part.name} was not started because the instance is shutting down.`);
     if (this.#state === 'waiting' || this.#state === 'stopped') {
       this.#wanted = true;
       this.#consecutiveCrashes = 0;
@@ -117,9 +118,9 @@ export class SupervisedPart {
     if (this.#state === 'ready') return;
     if (stopped()) throw new Error(`${name} was stopped.`);
     const fault = isUnrecoverable()
-      ? 'dies whenever it is started'
+      ? 'exits every time it starts'
       : `was not ready within ${readyWithinMs / 1_000} s`;
-    const log = `${logTail(this.#instance, name, maxLogLines)}\n\nThe whole log: ${logFile(this.#instance, name)}`;
+    const log = `${logTail(this.#instance, name, maxLogLines)}\n\nFull log: ${logFile(this.#instance, name)}`;
     throw new Error(`${name} ${fault}.\n\n${log}`);
   }
 

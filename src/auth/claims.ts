@@ -76,7 +76,7 @@ export function readAccess(
 /** Amazon Cognito names no audience in access tokens, only the client that it has issued them to. */
 function checkAudience({ aud, client_id: client }: JWTPayload, accepted: readonly string[]): void {
   const audiences = [aud ?? client ?? []].flat();
-  if (audiences.length === 0) throw new InvalidTokenError('The token has no claim `aud`.');
+  if (audiences.length === 0) throw new InvalidTokenError('The token has no `aud` claim.');
   if (!accepted.some((audience) => audiences.includes(audience)))
     throw new InvalidTokenError(
       `The token is for another audience: request one for ${accepted.join(' or ')}.`,
@@ -99,18 +99,18 @@ function readOrg(payload: JWTPayload, { orgClaim, orgs }: AccessRules): Pick<Pri
 }
 
 const missingOrg = (claim: string) =>
-  `The token has no claim \`${claim}\`, which names the organisation whose plans it may use. Configure the issuer to ` +
-  'add it, or set AUTH_ORG_CLAIM to the claim that has it.';
+  `The token has no \`${claim}\` claim, which names the organization whose plans it can access. Configure your identity provider to ` +
+  'add it, or set AUTH_ORG_CLAIM to the claim that holds the organization.';
 const severalOrgs = (claim: string) =>
-  `The claim \`${claim}\` of the token names several organisations. Request a token for one of them.`;
+  `The token's \`${claim}\` claim names several organizations. Request a token for one of them.`;
 
 function checkText(value: unknown, claim: string): string {
-  if (typeof value !== 'string') throw new InvalidTokenError(`The claim \`${claim}\` must be a string.`);
+  if (typeof value !== 'string') throw new InvalidTokenError(`The \`${claim}\` claim must be a string.`);
   const characters = [...value];
   if (value === '' || characters.length > maxTextLength)
-    throw new InvalidTokenError(`The claim \`${claim}\` must have 1 to ${maxTextLength} characters.`);
+    throw new InvalidTokenError(`The \`${claim}\` claim must have 1 to ${maxTextLength} characters.`);
   if (!value.isWellFormed() || characters.some(isControl))
-    throw new InvalidTokenError(`The claim \`${claim}\` contains invalid characters.`);
+    throw new InvalidTokenError(`The \`${claim}\` claim contains invalid characters.`);
   return value;
 }
 
@@ -148,7 +148,7 @@ function scopesIn(payload: JWTPayload, claim: 'scope' | 'scp'): readonly string[
     typeof value === 'string' ? value.split(' ') : Array.isArray(value) ? value : [value];
   return scopes.map((scope) => {
     if (typeof scope !== 'string')
-      throw new InvalidTokenError(`The claim \`${claim}\` must be a string or a list of strings.`);
+      throw new InvalidTokenError(`The \`${claim}\` claim must be a string or a list of strings.`);
     return scope;
   });
 }
@@ -163,6 +163,6 @@ function readExpiry({ iat, exp }: JWTPayload, rules: ClaimRules, nowS: number): 
   if (exp === undefined || exp <= nowS) throw new InvalidTokenError('The token has expired.');
   const issuedS = Math.min(iat ?? nowS, nowS);
   if (exp - issuedS > rules.maxLifetimeS + rules.clockToleranceS)
-    throw new InvalidTokenError(`The lifetime of the token exceeds the maximum of ${rules.maxLifetimeS} s.`);
+    throw new InvalidTokenError(`The token's lifetime exceeds the maximum of ${rules.maxLifetimeS} seconds.`);
   return exp;
 }

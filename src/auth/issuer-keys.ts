@@ -153,9 +153,9 @@ async function fetchKeys(issuer: string): Promise<KeySet> {
   const sentMs = performance.now();
   const { jwks_uri } = await discover(issuer);
   const url = typeof jwks_uri === 'string' ? URL.parse(jwks_uri) : null;
-  if (url === null) throw new Error('The issuer publishes no keys');
+  if (url === null) throw new Error('The identity provider publishes no keys');
   if (issuer.startsWith('https:') && url.protocol !== 'https:')
-    throw new Error("The issuer's keys are not published by https");
+    throw new Error("The identity provider's keys are not served over https");
   // createLocalJWKSet checks the shape.
   const set = (await fetchJson(url.href)) as JSONWebKeySet;
   const find = createLocalJWKSet(set);
@@ -182,13 +182,14 @@ export async function discover(issuer: string): Promise<IssuerMetadata> {
   const url = `${issuer.replace(/\/$/, '')}/.well-known/openid-configuration`;
   const metadata = ((await fetchJson(url)) ?? {}) as IssuerMetadata;
   // §4.3: the document must name the issuer whose URL was requested.
-  if (metadata.issuer !== issuer) throw new Error('The discovery document is not that of the issuer');
+  if (metadata.issuer !== issuer) throw new Error('The discovery document belongs to a different issuer');
   return metadata;
 }
 
 /** Fetches a JSON document of the issuer. Rejects on a status other than 2xx, and after three seconds. */
 export async function fetchJson(url: string): Promise<unknown> {
   const response = await fetch(url, { signal: AbortSignal.timeout(fetchTimeoutMs) });
-  if (!response.ok) throw new Error(`The issuer answered ${response.status} for ${new URL(url).pathname}`);
+  if (!response.ok)
+    throw new Error(`The identity provider returned ${response.status} for ${new URL(url).pathname}`);
   return await response.json();
 }

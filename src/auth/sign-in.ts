@@ -40,6 +40,7 @@ async function findSignIn(issuer: string, parameters = new URLSearchParams()): P
 
 function endpoint(value: unknown): string {
   const url = typeof value === 'string' ? URL.parse(value) : null;
-  if (url === null || !/^https?:$/.test(url.protocol)) throw new Error('The issuer lets nobody sign in');
+  if (url === null || !/^https?:$/.test(url.protocol))
+    throw new Error('The identity provider does not support sign-in');
   return url.href;
 }

@@ -186,7 +186,7 @@ describe("the issuer's keys", () => {
     await until('the token is rejected', 20_000, async () => 'code' in (await verify(old)));
     expect(await verify(old)).toEqual({
       code: 'invalid-token',
-      detail: 'The token is signed with a key that the issuer does not publish.',
+      detail: 'The token is signed with a key that the identity provider does not publish.',
     });
     expect(await verify(await signed())).toMatchObject({ subject: 's' });
   });
@@ -214,7 +214,7 @@ describe('a token', () => {
     ['an organisation that is null', { org: null }, { org: undefined }],
     ['an organisation in a list', { org: ['a'] }, { org: 'a' }],
     ['an organisation as the only key', { org: { a: { id: '1' } } }, { org: 'a' }],
-    ['no organisation', { org: undefined }, { orgFault: expect.stringContaining('no claim `org`') }],
+    ['no organisation', { org: undefined }, { orgFault: expect.stringContaining('no `org` claim') }],
     ['several organisations', { org: ['a', 'b'] }, { orgFault: expect.stringContaining('several') }],
     [
       'rights as roles and permissions',
@@ -233,19 +233,19 @@ describe('a token', () => {
   });
 
   test.each<[string, Members, string]>([
-    ['a number as subject', { sub: 7 }, 'The claim `sub` must be a string.'],
-    ['a number as organisation', { org: 1 }, 'The claim `org` must be a string.'],
-    ['an empty organisation', { org: '' }, 'The claim `org` must have 1 to 255 characters.'],
+    ['a number as subject', { sub: 7 }, 'The `sub` claim must be a string.'],
+    ['a number as organisation', { org: 1 }, 'The `org` claim must be a string.'],
+    ['an empty organisation', { org: '' }, 'The `org` claim must have 1 to 255 characters.'],
     [
       'a subject that is too long',
       { sub: 'x'.repeat(256) },
-      'The claim `sub` must have 1 to 255 characters.',
+      'The `sub` claim must have 1 to 255 characters.',
     ],
-    ['a lone surrogate in the subject', { sub: 'a\ud800' }, 'The claim `sub` contains invalid characters.'],
-    ['a line break in the organisation', { org: 'a\nb' }, 'The claim `org` contains invalid characters.'],
-    ['numbers as scopes', { scope: [1] }, 'The claim `scope` must be a string or a list of strings.'],
-    ['an object as scopes', { scp: {} }, 'The claim `scp` must be a string or a list of strings.'],
-    ['a delete character in the subject', { sub: 'a\u007f' }, 'The claim `sub` contains invalid characters.'],
+    ['a lone surrogate in the subject', { sub: 'a\ud800' }, 'The `sub` claim contains invalid characters.'],
+    ['a line break in the organisation', { org: 'a\nb' }, 'The `org` claim contains invalid characters.'],
+    ['numbers as scopes', { scope: [1] }, 'The `scope` claim must be a string or a list of strings.'],
+    ['an object as scopes', { scp: {} }, 'The `scp` claim must be a string or a list of strings.'],
+    ['a delete character in the subject', { sub: 'a\u007f' }, 'The `sub` claim contains invalid characters.'],
     [
       'another audience, for a client that is named like ours',
       { aud: 'b', client_id: 'planbase' },
@@ -254,31 +254,31 @@ describe('a token', () => {
     [
       'a lifetime that is too long, most of which has passed',
       { iat: nowS() - 3_600, exp: nowS() + 600 },
-      'The lifetime of the token exceeds the maximum of 3600 s.',
+      "The token's lifetime exceeds the maximum of 3600 seconds.",
     ],
-    ['no subject', { sub: undefined }, 'The token has no claim `sub`.'],
-    ['no audience', { aud: undefined }, 'The token has no claim `aud`.'],
+    ['no subject', { sub: undefined }, 'The token has no `sub` claim.'],
+    ['no audience', { aud: undefined }, 'The token has no `aud` claim.'],
     ['another audience', { aud: 'b' }, 'The token is for another audience: request one for planbase.'],
-    ['another issuer', { iss: 'https://b.example' }, 'The token was issued by another issuer.'],
+    ['another issuer', { iss: 'https://b.example' }, 'The token was issued by a different identity provider.'],
     ['an expiry within the clock tolerance', { exp: nowS() - 1 }, 'The token has expired.'],
     ['an expiry long ago', { exp: nowS() - 60 }, 'The token has expired.'],
     ['a start in the future', { nbf: nowS() + 60 }, 'The token is not valid yet.'],
     [
       'a lifetime that is too long',
       { iat: nowS(), exp: nowS() + 3_700 },
-      'The lifetime of the token exceeds the maximum of 3600 s.',
+      "The token's lifetime exceeds the maximum of 3600 seconds.",
     ],
     [
       'a future lifetime that is too long',
       { iat: nowS() + 7_200, exp: nowS() + 7_800 },
-      'The lifetime of the token exceeds the maximum of 3600 s.',
+      "The token's lifetime exceeds the maximum of 3600 seconds.",
     ],
     [
       'a lifetime that is too long, without an issue time',
       { exp: nowS() + 3_700 },
-      'The lifetime of the token exceeds the maximum of 3600 s.',
+      "The token's lifetime exceeds the maximum of 3600 seconds.",
     ],
-    ['a text as expiry', { exp: 'soon' }, 'The claim `exp` of the token is invalid.'],
+    ['a text as expiry', { exp: 'soon' }, "The token's `exp` claim is invalid."],
   ])('with %s is rejected', async (_name, claims, detail) => {
     const token = await issuer.sign(claims);
     expect(await authenticate(`Bearer ${token}`)).toEqual({ code: 'invalid-token', detail });
@@ -300,11 +300,11 @@ test('explains why a token is invalid', async () => {
   const misattributed = await forger.sign({ iss: issuer.url }, { kid });
   const hmac = new SignJWT({}).setProtectedHeader({ alg: 'HS256' }).sign(new Uint8Array(32));
   const details = [
-    [forged, 'The token is signed with a key that the issuer does not publish.'],
-    [misattributed, "The token's signature does not match the issuer's key."],
+    [forged, 'The token is signed with a key that the identity provider does not publish.'],
+    [misattributed, "The token's signature does not match the identity provider's key."],
     [
       await hmac,
-      "The token's signature algorithm is not accepted: it must be an asymmetric one, such as RS256.",
+      "The token's signature algorithm is not accepted. Use an asymmetric algorithm, such as RS256.",
     ],
     ['rubbish', 'The token is not a signed JWT.'],
     ['a.b.c', 'The token is not a signed JWT.'],

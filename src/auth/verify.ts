@@ -79,23 +79,23 @@ export function explain(error: unknown): string {
   if (error instanceof errors.JWTExpired) return 'The token has expired.';
   if (error instanceof errors.JWTClaimValidationFailed) return explainClaim(error);
   if (error instanceof errors.JWKSNoMatchingKey)
-    return 'The token is signed with a key that the issuer does not publish.';
+    return 'The token is signed with a key that the identity provider does not publish.';
   if (error instanceof errors.JWSSignatureVerificationFailed)
-    return "The token's signature does not match the issuer's key.";
+    return "The token's signature does not match the identity provider's key.";
   if (error instanceof errors.JOSEAlgNotAllowed)
-    return "The token's signature algorithm is not accepted: it must be an asymmetric one, such as RS256.";
+    return "The token's signature algorithm is not accepted. Use an asymmetric algorithm, such as RS256.";
   if (error instanceof errors.JOSEError) return notSigned;
-  throw new Failure('unavailable', "The issuer's keys are unavailable. Retry later.", {
+  throw new Failure('unavailable', "The identity provider's keys are unavailable. Retry later.", {
     retryAfterS: 2,
     cause: error,
   });
 }
 
 function explainClaim({ claim, reason }: errors.JWTClaimValidationFailed): string {
-  if (reason === 'missing') return `The token has no claim \`${claim}\`.`;
-  if (claim === 'iss') return 'The token was issued by another issuer.';
+  if (reason === 'missing') return `The token has no \`${claim}\` claim.`;
+  if (claim === 'iss') return 'The token was issued by a different identity provider.';
   if (claim === 'nbf' && reason === 'check_failed') return 'The token is not valid yet.';
-  return `The claim \`${claim}\` of the token is invalid.`;
+  return `The token's \`${claim}\` claim is invalid.`;
 }
 
 /**

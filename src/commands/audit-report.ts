@@ -39,12 +39,12 @@ export class AuditReport {
     const parts = [
       `Plans to repair: ${plans}`,
       ...(revisions > 0 ? [`revisions to store again: ${revisions}`] : []),
-      ...(removed > 0 ? [`surplus documents removed: ${removed}`] : []),
+      ...(removed > 0 ? [`extra documents removed: ${removed}`] : []),
     ];
     this.#bar.say(`${parts.join(', ')}.`);
     if (unremovable > 0) {
       this.#bar.say(
-        `Surplus documents that cannot be removed, because their versions are higher than every revision: ${unremovable}. A rebuild leaves them out.`,
+        `Extra documents that cannot be removed because their versions are higher than every revision: ${unremovable}. A rebuild leaves them out.`,
       );
     }
     if (remaining > 0) this.#bar.say(`Findings left for the next round: ${remaining}.`);
@@ -57,8 +57,8 @@ export class AuditReport {
   }
 
   stalled(wanted: number): void {
-    this.#bar.say(`No repair was completed for a minute; pending: ${wanted}.`);
-    this.#bar.say('Check that a relay and the consumers run.');
+    this.#bar.say(`No repair has finished in the last minute; pending: ${wanted}.`);
+    this.#bar.say('Check that a relay and the consumers are running.');
   }
 
   /**
@@ -71,7 +71,7 @@ export class AuditReport {
     { refused, misplaced }: { readonly refused: number; readonly misplaced: readonly string[] },
   ): Promise<void> {
     const more = this.#findings - this.#max;
-    if (more > 0 && !this.#json) await this.#print(`… and ${more} more: --all prints them.`);
+    if (more > 0 && !this.#json) await this.#print(`… and ${more} more. Use --all to print them.`);
     const seconds = ((performance.now() - this.#beganMs) / 1_000).toFixed(1);
     const differing = kinds.filter((kind) => counts.findings[kind] > 0);
     if (this.#json) {

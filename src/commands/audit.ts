@@ -15,9 +15,9 @@ export const audit = defineCommand(
   'compare Redis with the search index, document by document',
   {
     purpose:
-      'Compares the search index with Redis, document by document. Writes may continue meanwhile. See docs/operations.md.',
+      'Compares the search index with Redis, document by document. Writes can continue while it runs. See docs/operations.md.',
     options: {
-      repair: { text: 'Repair the differences, wait until that is done, and compare again.' },
+      repair: { text: 'Repair the differences, wait for the repairs to finish, and compare again.' },
       history: { text: 'Also report revisions that are missing from the history.' },
       json: { text: 'Print one JSON object per line: the findings, then the summary.' },
       all: { text: 'Print every finding, not only the first 1,000.' },

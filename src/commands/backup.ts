@@ -9,12 +9,12 @@ import { withStoreConfig } from './with-config.ts';
 
 export const backup = defineCommand(
   'backup',
-  'write a backup of all plans with their history',
+  'back up all plans and their history',
   {
     purpose:
-      'Writes a backup of the store to a folder: plans, history, idempotency keys, dead letters and the change feed, ' +
-      'all as of one moment. Writes may continue meanwhile. If the folder has an earlier backup, this one replaces ' +
-      'it, and only adds to the history. See docs/backup.md.',
+      'Writes a point-in-time backup of the store to a folder: plans, history, idempotency keys, dead letters, and ' +
+      'the change feed. Writes can continue while it runs. If the folder has an earlier backup, this one replaces ' +
+      'it and adds only the new history. See docs/backup.md.',
     operands: [['DIR', 'The folder. It is created if necessary.']],
     exitCodes:
       '0 success, 1 the folder cannot be used, 2 invalid options, 3 an engine is unreachable, 130 interrupted.',
@@ -35,16 +35,16 @@ export const backup = defineCommand(
 
 export const restore = defineCommand(
   'restore',
-  'restore a backup into a store without data',
+  'restore a backup into an empty store',
   {
     purpose:
-      'Restores a backup into a store without data. Start no other Planbase process before it is complete. After an ' +
-      'interruption, the same command continues. See docs/backup.md.',
+      'Restores a backup into an empty store. Do not start any other Planbase process until it finishes. If it is ' +
+      'interrupted, run the same command again to resume. See docs/backup.md.',
     operands: [['DIR', 'The folder with the backup.']],
     options: {
       check: { text: 'Only check whether the backup is complete and undamaged.' },
       history: {
-        text: 'Only add what the history lacks, for example after a loss of Elasticsearch. The store stays in use.',
+        text: 'Only add missing history, for example after losing Elasticsearch. The store can stay in use.',
       },
     },
     exitCodes:
@@ -62,14 +62,14 @@ export const restore = defineCommand(
         const source = { folder, manifest, counted: counting(signal, onProgress) };
         await withEngines(config, (engines) => (history ? restoreHistory : restoreStore)(engines, source));
         if (history) return 'The history has all revisions of the backup.';
-        return `The store is restored: ${describe(manifest)}. Start the processes of Planbase.`;
+        return `The store is restored: ${describe(manifest)}. You can now start Planbase.`;
       }),
     );
   },
 );
 
 function readFolder([folder, ...more]: readonly string[]): string {
-  if (folder === undefined || more.length > 0) throw new UsageError('Give one folder.');
+  if (folder === undefined || more.length > 0) throw new UsageError('Specify one folder.');
   return resolve(folder);
 }
 
@@ -99,5 +99,5 @@ export async function orFault(work: () => Promise<number>): Promise<number> {
 function describe({ at, files }: Manifest): string {
   const bytes = files.reduce((sum, file) => sum + file.bytes, 0);
   const size = bytes < 1_000_000 ? `${Math.ceil(bytes / 1_000)} kB` : `${(bytes / 1_000_000).toFixed(1)} MB`;
-  return `state of ${at}, ${size}`;
+  return `as of ${at}, ${size}`;
 }

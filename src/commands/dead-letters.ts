@@ -23,15 +23,15 @@ const options = {
 /** The API's operations on dead letters, for operators without a token. */
 export const deadLetters = defineCommand(
   'dead-letters',
-  'list, redrive or drop messages that could not be processed',
+  'list, redrive, or drop messages that could not be processed',
   {
-    purpose: 'Lists, redrives or drops messages that failed after all retries. See docs/operations.md.',
+    purpose: 'Lists, redrives, or drops messages that failed after all retries. See docs/operations.md.',
     usage: 'list|show ID|redrive ID|redrive --all|drop ID',
     operands: [
       ['list', 'List the dead letters, oldest first.'],
       ['show', 'Print a dead letter and its message as JSON.'],
-      ['redrive', 'Write the plan of one dead letter, or of all, again.'],
-      ['drop', 'Delete a dead letter for good.'],
+      ['redrive', 'Retry one dead letter, or all of them.'],
+      ['drop', 'Permanently delete a dead letter.'],
     ],
     options,
     exitCodes: '0 success, 1 no such dead letter, 2 invalid options, 3 Redis is unreachable.',
@@ -54,7 +54,7 @@ type Work = (store: Store) => Promise<boolean>;
 
 function readWork(operands: readonly string[], { all, json, queue }: Values<typeof options>): Work {
   const [command = '', id, ...more] = operands;
-  if (more.length > 0) throw new UsageError(`Give one id only. Unexpected: ${more.join(' ')}.`);
+  if (more.length > 0) throw new UsageError(`Specify only one ID. Unexpected: ${more.join(' ')}.`);
   if (queue !== undefined && !letterQueues.some((name) => name === queue)) {
     throw new UsageError(`Unknown queue: ${queue}. Use ${letterQueues.join(' or ')}.`);
   }
@@ -62,7 +62,7 @@ function readWork(operands: readonly string[], { all, json, queue }: Values<type
   if (command === 'redrive' && all && id === undefined) return (store) => redriveAll(store, queue);
   const works = { show, redrive, drop: dropDeadLetter } as const;
   if (!Object.hasOwn(works, command) || id === undefined || all || json || queue !== undefined) {
-    throw new UsageError('Give an action and the id of a dead letter.');
+    throw new UsageError('Specify an action and a dead letter ID.');
   }
   // Object.hasOwn has checked the name.
   const work = works[command as keyof typeof works];
@@ -70,7 +70,7 @@ function readWork(operands: readonly string[], { all, json, queue }: Values<type
     const result = await work(store, id);
     if (result === true) return true;
     if (result === 'unreadable') {
-      console.error(`The message of the dead letter ${id} is unreadable, so it can only be dropped.`);
+      console.error(`The message in dead letter ${id} is unreadable, so it can only be dropped.`);
       return false;
     }
     console.error(`There is no dead letter ${id}. It may have been redriven or dropped.`);

@@ -23,10 +23,12 @@ const logger = createLogger('doctor', 'silent');
 const options = {
   'rabbitmq-management': {
     value: 'URL',
-    text: 'Also check nodes and queues, with the management API: http://USER:PASSWORD@HOST:15672',
+    text: 'Also check nodes and queues through the management API: http://USER:PASSWORD@HOST:15672',
   },
-  token: { value: 'TOKEN', text: 'Also check what the API would accept of this access token.' },
-  json: { text: 'Print one JSON object per finding. One with "note" instead of "fix" needs no action.' },
+  token: { value: 'TOKEN', text: 'Also check whether the API would accept this access token.' },
+  json: {
+    text: 'Print one JSON object per finding. A finding with "note" instead of "fix" needs no action.',
+  },
 } as const;
 
 export const doctor = defineCommand(
@@ -34,8 +36,8 @@ export const doctor = defineCommand(
   'check the settings of Planbase and its engines',
   {
     purpose:
-      'Checks the settings of Planbase, its engines and the identity provider as production needs them, and changes ' +
-      'nothing. Each finding says what is wrong, what it risks, and how to fix it. Kernel settings are checked for ' +
+      'Checks that Planbase, its engines, and the identity provider are configured for production. It changes ' +
+      'nothing. Each finding says what is wrong, what the risk is, and how to fix it. Kernel settings are checked for ' +
       'engines on this machine. See docs/production.md.',
     options,
     exitCodes: '0 nothing to do, 1 something needs action, 2 invalid options or settings.',
@@ -99,7 +101,7 @@ async function orUnreachable(
     return await checking;
   } catch (error) {
     const problem = `It could not be checked: ${toReason(error)}.`;
-    return [{ part, problem, fix: `Start it, or correct ${setting} and the permissions of its user.` }];
+    return [{ part, problem, fix: `Start it, or check ${setting} and that user's permissions.` }];
   }
 }
 

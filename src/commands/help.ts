@@ -25,7 +25,7 @@ export function toOverview(program: string, commands: readonly Command[]): strin
 
 ${toColumns(rows)}
 
-Run ${program} <command> --help for arguments, options and examples, and ${program} --version for the version.`;
+Run ${program} <command> --help for arguments, options, and examples, and ${program} --version for the version.`;
 }
 
 /** Returns an item of `help --json`. `options` are names without `--`; every command also has `--help`. */

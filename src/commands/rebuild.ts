@@ -40,7 +40,7 @@ export const rebuild = defineCommand(
   'rebuild the search index without downtime',
   {
     purpose:
-      'Rebuilds the search index with the mapping of this version and shows the progress. The search consumers do ' +
+      "Rebuilds the search index with this version's mapping and shows the progress. The search consumers do " +
       'the work. If a rebuild is already running, shows its progress. Ctrl-C stops the display, not the rebuild.',
     options: {
       abandon: { text: 'Cancel the running rebuild and keep the current index.' },
@@ -77,7 +77,7 @@ async function begin(store: Store, bar: ProgressBar): Promise<string | undefined
   const running = await readRebuild(store, id);
   if (running !== undefined && running.mapping !== mappingHash) {
     bar.say(
-      `Rebuild ${id} of another version of Planbase is running. Wait until it ends, or abandon it with --abandon.`,
+      `Rebuild ${id}, from another version of Planbase, is running. Wait for it to finish, or abandon it with --abandon.`,
     );
     return undefined;
   }
@@ -124,7 +124,9 @@ async function follow(
     }
     await Bun.sleep(pollMs);
   }
-  bar.say(`Rebuild ${id} continues. Run the same command again to follow it, or abandon it with --abandon.`);
+  bar.say(
+    `Rebuild ${id} is still running. Run the same command again to follow it, or abandon it with --abandon.`,
+  );
   return undefined;
 }
 

@@ -7,17 +7,17 @@ import { withStoreConfig } from './with-config.ts';
 
 export const recover = defineCommand(
   'recover',
-  'find plans that only the history still has, and write them again',
+  'find and restore plans that survive only in the history',
   {
     purpose:
-      'Finds plans whose newest revision is in the history, but not in the store: writes after the backup from which ' +
-      'the store was restored, or all plans if Redis has lost its data. With --write, writes them again. Run it ' +
+      'Finds plans whose newest revision is in the history but not in the store: writes made after the backup that ' +
+      'the store was restored from, or all plans if Redis lost its data. With --write, writes them again. Run it ' +
       'while the Planbase processes are running. See docs/backup.md.',
     options: {
       write: { text: 'Write the lost revisions. Without it, the command only lists them.' },
     },
     exitCodes:
-      '0 nothing is lost, or all of it was written; 1 there are lost plans; 2 invalid options; 3 an engine is ' +
+      '0 nothing was lost, or everything was recovered; 1 there are lost plans; 2 invalid options; 3 an engine is ' +
       'unreachable; 130 interrupted.',
     examples: ['recover', 'recover --write'],
   },
@@ -39,7 +39,7 @@ async function repeat(engines: Engines, signal: AbortSignal): Promise<number> {
   do pass = await writeAll(engines, signal);
   while (pass.written > 0 && pass.rejected.length > 0);
   for (const line of pass.rejected) console.log(line);
-  console.log(pass.rejected.length === 0 ? 'No plan is lost.' : `Rejected: ${pass.rejected.length}`);
+  console.log(pass.rejected.length === 0 ? 'No plans are lost.' : `Rejected: ${pass.rejected.length}`);
   return pass.rejected.length === 0 ? exitCodes.success : exitCodes.failure;
 }
 
@@ -50,7 +50,7 @@ async function list(engines: Engines, signal: AbortSignal): Promise<number> {
     for (const lost of page) console.log(describe(lost));
     count += page.filter(({ document }) => document.operation !== 'delete').length;
   }
-  if (count === 0) console.log('No plan is lost.');
+  if (count === 0) console.log('No plans are lost.');
   else console.log(`Lost plans: ${count}. Write them again with --write.`);
   return count === 0 ? exitCodes.success : exitCodes.failure;
 }

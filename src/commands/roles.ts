@@ -14,7 +14,11 @@ type LoadRole = () => Promise<
 /** Time to finish the work in flight after SIGTERM, so that the process ends within 10 s. */
 const drainMs = 9_000;
 
-export const api = defineRole('api', 'answer requests', async () => (await import('../roles/api.ts')).runApi);
+export const api = defineRole(
+  'api',
+  'serve API requests',
+  async () => (await import('../roles/api.ts')).runApi,
+);
 
 export const relay = defineRole(
   'relay',
@@ -36,7 +40,7 @@ export const historyConsumer = defineRole(
 
 /** Roles ignore their arguments, so that a unit or a container that passes one still starts. */
 function defineRole(name: string, summary: string, load: LoadRole): Command {
-  const purpose = `Starts a process to ${summary}, which runs until it is stopped. See docs/settings.md.`;
+  const purpose = `Starts a process to ${summary}. It runs until you stop it. See docs/settings.md.`;
   return { name, summary, content: { purpose, examples: [name] }, run: (_, env) => runRole(name, load, env) };
 }
 
@@ -71,7 +75,7 @@ async function runRole(role: string, load: LoadRole, env: Environment): Promise<
   } catch (error) {
     const isPortTaken = error instanceof Error && 'code' in error && error.code === 'EADDRINUSE';
     const setting = role === 'api' ? 'API_PORT and API_HEALTH_PORT' : 'HEALTH_PORT';
-    console.error(`${toReason(error)}${isPortTaken ? ` To choose another, set ${setting}.` : ''}`);
+    console.error(`${toReason(error)}${isPortTaken ? ` To use another port, set ${setting}.` : ''}`);
     return exitCodes.failure;
   }
 }

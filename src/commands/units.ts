@@ -13,22 +13,22 @@ export const units = defineCommand(
   'write systemd units for the processes',
   {
     purpose:
-      'Writes systemd units for the processes of this installation to a folder, usually /etc/systemd/system. Each ' +
+      "Writes systemd units for this installation's processes to a folder, usually /etc/systemd/system. Each " +
       'role has a template, so planbase-relay@1 and planbase-relay@2 are two relays. Up to ' +
-      `${maxCopies} copies of a role have ports of their own. See docs/production.md.`,
+      `${maxCopies} copies of a role each get their own port. See docs/production.md.`,
     operands: [['DIR', 'The folder. Existing units are replaced.']],
     options: {
       settings: {
         value: 'FILE',
         default: settingsFile,
-        text: 'The file with the settings, which the units read.',
+        text: 'The settings file that the units read.',
       },
     },
     exitCodes: '0 success, 2 invalid options or settings, 3 the folder cannot be written.',
     examples: ['units /etc/systemd/system'],
   },
   ({ values, operands: [folder, ...more], env }) => {
-    if (folder === undefined || more.length > 0) throw new UsageError('Give one folder.');
+    if (folder === undefined || more.length > 0) throw new UsageError('Specify one folder.');
     // Units need an absolute path.
     return withConfig(env, (config) => writeUnits(config, folder, resolve(values.settings)));
   },
@@ -45,7 +45,7 @@ async function writeUnits(config: Config, folder: string, settings: string): Pro
 To start two processes of each role, now and after each reboot:
   systemctl daemon-reload
   systemctl enable --now planbase.target planbase-{${roles.map(({ name }) => name).join(',')}}@{1,2}
-The second command waits until all of them are ready. If it takes long, see why: journalctl -u 'planbase-*'`);
+The second command waits until all of them are ready. If it takes a long time, check the logs: journalctl -u 'planbase-*'`);
   return exitCodes.success;
 }
 

@@ -19,7 +19,7 @@ export function withFiles(
   const values: Record<string, string> = {};
   for (const name of given) {
     if ((env[name] ?? '').trim() !== '')
-      mistakes.push(`${name} and ${name}${suffix} are both given: give one`);
+      mistakes.push(`${name} and ${name}${suffix} are both set; set only one`);
     try {
       values[name] = readFileSync(env[name + suffix]?.trim() ?? '', 'utf8').trim();
     } catch (error) {

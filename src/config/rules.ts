@@ -12,7 +12,7 @@ export function findConflicts(config: Config): string[] {
     mistakes.push(`ORG_BODIES_BYTES must be at least ${minBytes}, four times BODY_BYTES`);
   if (hasInsecureIssuer(config) && config.authHttpIssuer === 'refuse')
     mistakes.push(
-      'AUTH_ISSUER must be https, unless it is on a loopback address; AUTH_HTTP_ISSUER=allow accepts it',
+      'AUTH_ISSUER must be https, unless it is on a loopback address; set AUTH_HTTP_ISSUER=allow to accept it anyway',
     );
   return mistakes;
 }
@@ -22,7 +22,7 @@ export function findDangers(config: Config): string[] {
   const dangers: string[] = [];
   if (config.authOrgs === 'off')
     dangers.push(
-      'AUTH_ORGS=off: organisations are not separated, so every token sees and changes the plans of all.',
+      'AUTH_ORGS=off: organizations are not separated, so every token can read and change every plan.',
     );
   if (hasInsecureIssuer(config))
     dangers.push('AUTH_ISSUER is not https: anyone who controls the network can forge tokens.');

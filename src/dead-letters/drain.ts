@@ -108,7 +108,7 @@ async function storeWhenRoom(
         return true;
       }
       pause.begin(
-        `The store of dead letters is full (${deadLetters} letters or ${deadLetterBytes} bytes). Redrive or drop some.`,
+        `The dead letter store is full (${deadLetters} letters or ${deadLetterBytes} bytes). Redrive or drop some.`,
       );
     } catch (error) {
       pause.begin(toReason(error));

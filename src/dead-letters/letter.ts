@@ -91,7 +91,7 @@ function readRetryHistory(
 
 /** Reason in the header `x-death` → why the broker has dead-lettered the message. */
 const reasons: Readonly<Record<string, string>> = {
-  delivery_limit: `Delivered ${deliveryLimit + 1} times without an acknowledgement. The message may crash its consumer.`,
+  delivery_limit: `Delivered ${deliveryLimit + 1} times without an acknowledgment. The message may be crashing its consumer.`,
   rejected: 'Rejected by a consumer.',
   maxlen: 'The queue was full.',
   expired: 'The message expired in its queue.',

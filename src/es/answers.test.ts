@@ -34,9 +34,9 @@ const request = {
 };
 
 test.each<[string, object]>([
-  ['the search was ended after 50 ms', { timed_out: true }],
-  ['the search was ended after 7 documents of a shard', { terminated_early: true }],
-  ['1 of 2 shards did not answer', { _shards: { total: 2, successful: 1 } }],
+  ['the search timed out after 50 ms', { timed_out: true }],
+  ['the search stopped after 7 documents on a shard', { terminated_early: true }],
+  ['1 of 2 shards did not respond', { _shards: { total: 2, successful: 1 } }],
   ['shard 1: broken', failedShard('broken')],
 ])('a search says why it is partial: %s', async (reason, trouble) => {
   answer = { status: 200, body: { ...found, ...trouble } };

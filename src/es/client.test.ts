@@ -32,7 +32,7 @@ test('sends requests that Elasticsearch 8 accepts', async () => {
 
 test('names the supported versions if the server has another one', async () => {
   const other = openSearch([server.url.href], 5_000);
-  await expect(other.transport.request({ method: 'GET', path: '/other' })).rejects.toThrow('7.17, 8 or 9');
+  await expect(other.transport.request({ method: 'GET', path: '/other' })).rejects.toThrow('7.17, 8, or 9');
   await other.close();
 });
 

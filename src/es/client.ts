@@ -34,7 +34,8 @@ class AnyVersionTransport extends SniffingTransport {
       return await super.request<Answer>(params, options);
     } catch (error) {
       if (error instanceof errors.ProductNotSupportedError)
-        error.message = 'ELASTICSEARCH_URLS is not Elasticsearch 7.17, 8 or 9. Use one of these versions.';
+        error.message =
+          'ELASTICSEARCH_URLS does not point to Elasticsearch 7.17, 8, or 9. Use one of these versions.';
       throw error;
     }
   }

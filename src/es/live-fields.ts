@@ -75,6 +75,6 @@ export function requireSameTypes({ changedFields }: Search, request: object): vo
   const text = JSON.stringify(request, (key, value) => (key === '_source' ? undefined : value));
   const used = changedFields.filter((name) => ['"', '.', '^'].some((end) => text.includes(`"${name}${end}`)));
   if (used.length === 0) return;
-  const detail = `The search index was built by another version of Planbase, in which these fields differ: ${used.join(', ')}. Retry when the upgrade is complete.`;
+  const detail = `The search index was built by another version of Planbase that defines these fields differently: ${used.join(', ')}. Retry when the upgrade is complete.`;
   throw new Failure('unavailable', detail, { retryAfterS: 5, reason: 'index of another version' });
 }

@@ -96,7 +96,7 @@ function findDifference(fields: Fields): string {
   const has = Object.keys(fields).filter((field) => !Object.hasOwn(own, field));
   const parts = [
     ...(lacks.length > 0 ? [`it lacks ${lacks.join(', ')}`] : []),
-    ...(has.length > 0 ? [`it has ${has.join(', ')} too`] : []),
+    ...(has.length > 0 ? [`it also has ${has.join(', ')}`] : []),
   ];
-  return parts.length > 0 ? parts.join('; ') : 'the same fields, but of other types or from other places';
+  return parts.length > 0 ? parts.join('; ') : 'the same fields, but with different types or sources';
 }

@@ -162,9 +162,9 @@ function readReasons(answer: RawAnswer, { timeoutMs, terminateAfter }: DocumentS
     failures.map(({ shard, reason }) => `shard ${shard}: ${reason?.type ?? 'unknown'}`),
   );
   const silent = total - successful - failures.length;
-  if (silent > 0) reasons.add(`${silent} of ${total} shards did not answer`);
-  if (answer.timed_out) reasons.add(`the search was ended after ${timeoutMs} ms`);
+  if (silent > 0) reasons.add(`${silent} of ${total} shards did not respond`);
+  if (answer.timed_out) reasons.add(`the search timed out after ${timeoutMs} ms`);
   if (answer.terminated_early === true)
-    reasons.add(`the search was ended after ${terminateAfter} documents of a shard`);
+    reasons.add(`the search stopped after ${terminateAfter} documents on a shard`);
   return [...reasons].slice(0, maxReasons);
 }

@@ -54,7 +54,7 @@ function asFailure(error: unknown): unknown {
   if (isTemporary) return unavailable(type ?? `${statusCode}`, error);
   const isPermanent = statusCode === 401 || statusCode === 403 || permanent.has(type ?? '');
   if (!isPermanent) return type === undefined ? unavailable(`${statusCode}`, error) : error;
-  const detail = 'The search index rejects requests until an operator fixes its state or configuration.';
+  const detail = 'The search index is rejecting requests until an operator fixes its state or configuration.';
   return new Failure('unavailable', detail, {
     retryAfterS: 30,
     reason: toTypeReason(type ?? `${statusCode}`),

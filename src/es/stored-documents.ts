@@ -84,7 +84,7 @@ export async function* scan(
   try {
     for (;;) {
       if (answer._shards.failed > 0 || answer.timed_out) {
-        throw new Failure('unavailable', 'A shard did not answer. Try again.');
+        throw new Failure('unavailable', 'A shard did not respond. Try again.');
       }
       const { hits, total } = answer.hits;
       if (hits.length === 0) return;

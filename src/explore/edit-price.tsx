@@ -31,7 +31,7 @@ export function EditPrice(given: {
   const save = async (form: HTMLFormElement) => {
     const data = new FormData(form);
     const price = parsePrice(`${data.get('price')}`);
-    if (price === undefined) return setMessage('Enter $25, 30%, $5 and 50%, No charge or Not covered.');
+    if (price === undefined) return setMessage('Enter $25, 30%, $5 and 50%, No charge, or Not covered.');
     const isFirst = data.has('first');
     const wasFirst = seen.deductibleApplies === 'first';
     const deductibleApplies = isFirst ? 'first' : wasFirst ? 'no' : seen.deductibleApplies;
@@ -75,12 +75,12 @@ export function EditPrice(given: {
             Keep {toPrice(others)}
           </button>
           <p role="alert">
-            Somebody else has changed this price to <b>{toPrice(others)}</b> meanwhile.
+            Someone else changed this to <b>{toPrice(others)}</b> while you were editing.
           </p>
         </>
       )}
       {message === '' ? (
-        <small>If somebody else changes this price meanwhile, we ask you first.</small>
+        <small>If someone else changes this while you are editing, we will ask before replacing it.</small>
       ) : (
         <p role="alert">{message}</p>
       )}
@@ -96,7 +96,7 @@ async function change(id: string, seen: Service, price: Price): Promise<Service 
   for (;;) {
     const { plan, etag } = await readStored(id);
     const present = listServices(plan).find((service) => service.id === seen.id);
-    if (present === undefined) throw new Error('Somebody has removed this service.');
+    if (present === undefined) throw new Error('Someone has removed this service.');
     if (toPrice(present) !== toPrice(seen)) return present;
     const { benefits = [] } = plan;
     const at = benefits.findIndex(({ objectId }) => objectId === seen.id);

@@ -55,7 +55,7 @@ export function Empty(given: {
   return (
     <div class="card empty">
       <h1 id="count" aria-live="polite">
-        {isUnknownText ? `No service or plan is called “${words}”` : 'No plans match'}
+        {isUnknownText ? `No service or plan matches “${words}”` : 'No plans match'}
       </h1>
       {isText && words !== '' && (
         <p class="soft">

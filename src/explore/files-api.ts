@@ -61,7 +61,7 @@ export class FilesApi {
         if (value !== undefined) return value;
       }
       if (attempt === maxAttempts)
-        throw new ExplainedError('Planbase does not respond. Check the connection, then try again.');
+        throw new ExplainedError('Planbase is not responding. Check your connection and try again.');
       await new Promise((resolve) => setTimeout(resolve, firstDelayMs * 2 ** (attempt - 1)));
     }
   }
@@ -109,7 +109,7 @@ export class FilesApi {
 async function readReason(response: Response): Promise<string> {
   // A proxy may respond with something else.
   const problem = (await response.json().catch(() => ({}))) as Partial<Schemas['Problem']>;
-  return problem.detail ?? problem.title ?? `Planbase has refused this (${response.status}).`;
+  return problem.detail ?? problem.title ?? `Planbase rejected the request (${response.status}).`;
 }
 
 /** Reads only the plans that a file has. */

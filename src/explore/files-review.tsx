@@ -14,12 +14,12 @@ export function Review({ checked, state }: { readonly checked: Checked; readonly
       {/* Ids and file names can be wider than a phone. */}
       <div class="two" style={{ overflowWrap: 'anywhere' }}>
         <section class="card part" aria-labelledby="what">
-          <h2 id="what">{state.saved === undefined ? 'What would change' : 'What the file has changed'}</h2>
+          <h2 id="what">{state.saved === undefined ? 'What would change' : 'What changed'}</h2>
           {written.length === 0 && (
             <p>
               {plans.length === 0
-                ? 'Nothing: the plans are stored as the file says.'
-                : 'Nothing: what the file says besides could not be used.'}
+                ? 'Nothing. The stored plans already match the file.'
+                : 'Nothing. The differences in the file could not be applied.'}
             </p>
           )}
           <Long of={written}>{(plan) => <PlanChanges key={plan.objectId} plan={plan} />}</Long>
@@ -81,7 +81,7 @@ export function Long<Item>({
       {of.slice(0, shown).map(children)}
       {of.length > shown && (
         <button type="button" onClick={() => setShown(shown + shownAtOnce)}>
-          Show more of {of.length.toLocaleString('en-US')}
+          Show more ({of.length.toLocaleString('en-US')} in all)
         </button>
       )}
     </>
@@ -115,7 +115,7 @@ function Noted({ plans, state }: { readonly plans: readonly CheckedPlan[]; reado
   const remedies = new Set(plans.flatMap(({ notes }) => notes.map(({ remedy }) => remedy)));
   return (
     <section class="card part side" aria-labelledby="kept">
-      <h2 id="kept">Not as the file says</h2>
+      <h2 id="kept">Not applied</h2>
       <ul>
         <Long of={plans}>
           {({ objectId, name, notes }) => (
@@ -132,7 +132,7 @@ function Noted({ plans, state }: { readonly plans: readonly CheckedPlan[]; reado
       )}
       {remedies.has('remove-missing') && (
         <CheckAgain state={state} with={{ removesMissing: true }}>
-          Remove what the file lacks
+          Remove what is not in the file
         </CheckAgain>
       )}
     </section>
@@ -197,7 +197,7 @@ function Apply({ state, writes }: { readonly state: FilesState; readonly writes:
         </>
       ) : (
         <>
-          {!isStarted && <span class="wide">Nothing is saved yet. You can undo it afterwards.</span>}
+          {!isStarted && <span class="wide">Nothing has been saved yet. You can undo after you apply.</span>}
           {(!isStarted || !saved.isComplete) && (
             <button type="button" class="go push" disabled={doing !== undefined} onClick={save}>
               {isStarted ? 'Continue' : writes === 0 ? 'Apply' : `Apply to ${toCount(writes, 'plan')}`}

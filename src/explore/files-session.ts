@@ -52,7 +52,7 @@ addEventListener('beforeunload', (event) => {
 });
 
 const startWorker = () => new Worker(`${baseUrl}/explore/files.js`, { type: 'module' });
-const notLoaded = 'The code that reads and writes files could not be loaded. Reload the page.';
+const notLoaded = 'The file tools could not be loaded. Reload the page.';
 
 const toRequest = <Name extends keyof Tasks>(name: Name, given: Parameters<Tasks[Name]>[0]) =>
   ({ name, given, connection: { url: baseUrl, token: readToken() ?? '' } }) as Request;

@@ -93,7 +93,7 @@ let formerMarkets: MarketWrites | undefined;
 async function check(api: FilesApi, given: Parameters<Tasks['check']>[0]): Promise<Checked> {
   const files = await openFiles(given.files);
   if (files === undefined)
-    throw new ExplainedError('This is not a table. Choose a workbook, a CSV file or CMS Public Use Files.');
+    throw new ExplainedError('This is not a table. Choose a workbook, a CSV file, or CMS Public Use Files.');
   const { overwrites, removesMissing } = given;
   const steps = readSteps(files, {
     org: api.claims.org ?? (await findOrg(api)),
@@ -148,7 +148,7 @@ async function findOrg(api: FilesApi): Promise<string> {
   const page = await api.get<components['schemas']['PlanPage']>('/v1/plans?limit=1');
   const [plan] = page?.items ?? [];
   if (plan === undefined)
-    throw new ExplainedError('Your account does not say to which organization plans belong.');
+    throw new ExplainedError('Your account is not linked to an organization, so these plans have no owner.');
   return plan._org;
 }
 
@@ -205,7 +205,7 @@ addEventListener('message', async ({ data }: MessageEvent<Request | 'stop'>) => 
     const isStale = data.name === 'check' && !(await areReadable(data.given.files));
     say({
       error: isStale
-        ? 'The file was changed since, or is in use. Save it, close it in other programs, and choose it again.'
+        ? 'The file has changed or is in use. Save it, close it in other programs, and choose it again.'
         : toReason(error),
       isSignedOut: error instanceof SignedOutError,
       ...(isSaving(data.name) && { result: saving?.result }),

@@ -143,8 +143,8 @@ export class Saving {
   #refuse({ label }: Write, problem: Partial<components['schemas']['Problem']> = {}): void {
     const [{ pointer, detail } = {}] = problem.errors ?? [];
     const reason = changed.some((type) => problem.type === `urn:planbase:problem:${type}`)
-      ? 'Somebody has changed it meanwhile, so it was kept.'
-      : [problem.detail ?? problem.title ?? 'It was refused.', pointer, detail].filter(Boolean).join(' ');
+      ? 'Someone changed it in the meantime, so their version was kept.'
+      : [problem.detail ?? problem.title ?? 'It was rejected.', pointer, detail].filter(Boolean).join(' ');
     this.#refused.push({ label, reason });
   }
 }

@@ -46,7 +46,9 @@ export function Files({ query }: { readonly query: URLSearchParams }) {
             <b>{files.map(({ name }) => name).join(', ')}</b>
           )}
         </span>
-        <span class="push soft wide">{isOver ? 'Let go to check them' : 'Drop files on the page, or'}</span>
+        <span class="push soft wide">
+          {isOver ? 'Drop to check the files' : 'Drop files on the page, or'}
+        </span>
         <label class="button">
           Choose files{' '}
           <input
@@ -71,7 +73,7 @@ export function Files({ query }: { readonly query: URLSearchParams }) {
 
 function toTitle({ doing, checked, saved, isUndone }: FilesState): string {
   if (doing === 'check') return 'Reading the file';
-  if (checked === undefined) return 'Change plans with a file';
+  if (checked === undefined) return 'Update plans from a file';
   if (saved !== undefined && doing === undefined)
     return `${toCount(saved.saved, 'plan')} ${isUndone ? 'undone' : 'saved'}`;
   if (checked.writes === 0)
@@ -80,7 +82,7 @@ function toTitle({ doing, checked, saved, isUndone }: FilesState): string {
   const changed = checked.writes - added;
   const parts = [
     changed > 0 && `${toCount(changed, 'plan')} would change`,
-    added > 0 && `${toCount(added, 'plan')} would be new`,
+    added > 0 && `${toCount(added, 'plan')} would be added`,
   ];
   return parts.filter(Boolean).join(', ');
 }
@@ -90,13 +92,13 @@ function toStatus({ doing, progress = 0, checked, saved, error }: FilesState): s
   if (doing === 'download') return `${toCount(progress, 'plan')} loaded so far.`;
   if (doing === 'undo') return `${toCount(progress, 'plan')} undone so far.`;
   if (doing === 'save') return `Saving: ${progress} of ${toCount(checked?.writes ?? 0, 'plan')}.`;
-  if (checked === undefined) return 'You see what would change before anything is saved.';
+  if (checked === undefined) return 'You can review the changes before anything is saved.';
   if (saved === undefined) return `Unchanged: ${toCount(checked.unchanged, 'plan')}.`;
   const refused =
-    saved.refused.length > 0 ? `Not saved: ${toCount(saved.refused.length, 'plan')}, see below. ` : '';
+    saved.refused.length > 0 ? `Not saved: ${toCount(saved.refused.length, 'plan')} (see below). ` : '';
   // Without an answer, some may be saved all the same.
   const most = error === undefined ? '' : 'at most ';
-  if (saved.left > 0) return `${refused}Left: ${most}${toCount(saved.left, 'plan')}.`;
+  if (saved.left > 0) return `${refused}Remaining: ${most}${toCount(saved.left, 'plan')}.`;
   return refused + (saved.isComplete ? 'All done.' : 'The market is not declared yet.');
 }
 
@@ -107,7 +109,7 @@ function Failure({ state: { error, isSignedOut, saved } }: { readonly state: Fil
       {error !== undefined && <p>{error}</p>}
       {isSignedOut && (
         <p>
-          Then choose the file again: what was saved stays, and you see what is left.{' '}
+          Sign in and choose the file again. Saved changes are kept, and you will see what remains.{' '}
           <button type="button" onClick={forgetToken}>
             Sign in again
           </button>
@@ -138,9 +140,9 @@ function Download({ query, state }: { readonly query: URLSearchParams; readonly 
   const found = useLoaded((signal) => listPlans({ ...search, include: ['total'], limit: 1 }, signal), list);
   return (
     <section class="card part" aria-labelledby="download">
-      <h2 id="download">Get a file to edit</h2>
+      <h2 id="download">Download plans to edit</h2>
       <p>
-        {words === '' ? 'All plans' : `The plans of your list: ${words}`}.{' '}
+        {words === '' ? 'All plans' : `The plans in your list: ${words}`}.{' '}
         {words !== '' && <a href="?view=files">All plans</a>}{' '}
         <Link to={{ view: '', list: 'all' }}>Choose others</Link>
       </p>
@@ -157,7 +159,7 @@ function Download({ query, state }: { readonly query: URLSearchParams; readonly 
       </Loaded>
       {state.downloaded !== undefined && state.downloaded.left.length > 0 && (
         <>
-          <p>These plans do not fit into a table, and are not in the file:</p>
+          <p>These plans do not fit in a table and were left out of the file:</p>
           <ul>
             <Long of={state.downloaded.left}>{(text) => <li key={text}>{text}</li>}</Long>
           </ul>

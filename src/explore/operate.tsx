@@ -16,12 +16,12 @@ export function Operate() {
           {({ search, history, pauses }) => (
             <>
               <p role="status">
-                {`${search.pending} plans wait for the search index, ${history.pending} revisions for the history. `}
+                {`Waiting: ${search.pending} plans for the search index, ${history.pending} revisions for the history. `}
                 {search.failed > 0 && `The index has rejected ${search.failed} plans. `}
               </p>
               <ul>
                 {pauses.map(({ process, part, reason, since }) => (
-                  <li key={process + part}>{`${part} waits since ${toTime(since)}: ${reason}`}</li>
+                  <li key={process + part}>{`${part} has been paused since ${toTime(since)}: ${reason}`}</li>
                 ))}
               </ul>
             </>
@@ -41,7 +41,7 @@ function Timeline() {
   const [id, setId] = useState('');
   return (
     <section class="card part">
-      <h2>One write</h2>
+      <h2>Trace a write</h2>
       <form
         class="row"
         onSubmit={(event) => {
@@ -50,7 +50,7 @@ function Timeline() {
         }}
       >
         <label class="row">
-          Id of the plan <input name="id" required />
+          Plan ID <input name="id" required />
         </label>
         <button type="submit">Show</button>
       </form>

@@ -20,9 +20,7 @@ export function Prices({ plan, onSaved }: { readonly plan: Plan; readonly onSave
       <div>
         <h2 id="pay">What you pay for care</h2>
         {deductible > 0 && (
-          <p class="soft">
-            “After deductible” means that you pay the full price until you have met the deductible.
-          </p>
+          <p class="soft">“After deductible” means you pay the full cost until you meet your deductible.</p>
         )}
         {groups.map(
           ([name, own]) =>

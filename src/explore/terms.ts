@@ -12,8 +12,8 @@ export function listTerms(terms: Terms): string[] {
   const texts = [
     freeVisits && `No charge for the first ${toCount(freeVisits, 'visit')}`,
     copayVisits && `Only a copay for ${toCount(copayVisits, 'visit')}; then the deductible applies`,
-    maxCopayDays && `Copay for at most ${toCount(maxCopayDays, 'day')}`,
-    maxCoinsurance && `Coinsurance of at most ${toMoney(maxCoinsurance)}`,
+    maxCopayDays && `Copay for up to ${toCount(maxCopayDays, 'day')}`,
+    maxCoinsurance && `Coinsurance capped at ${toMoney(maxCoinsurance)}`,
     // A quote repeats the stored limit.
     limit && `Limit: ${writeLimit(limit as Limit)}`,
     terms.isExcludedFromOutOfPocketLimit && 'Does not count toward the out-of-pocket maximum',

@@ -83,7 +83,11 @@ export async function changePlan<Name extends Operation>(
     switch (outcome.outcome) {
       case 'base-changed':
         if (performance.now() < endsMs) continue;
-        throw new Failure('unavailable', 'The plan changes too often. Retry later.', { retryAfterS: 1 });
+        throw new Failure(
+          'unavailable',
+          'The plan is being changed by too many requests at once. Retry later.',
+          { retryAfterS: 1 },
+        );
       case 'committed':
       case 'unchanged': {
         const { revision, replayed } = outcome;
@@ -111,7 +115,7 @@ export async function changePlan<Name extends Operation>(
         return foreignOrg(principal, document?.org ?? '');
       case 'org-changed':
         return problem('invalid-result', {
-          detail: 'A plan stays with its organisation.',
+          detail: 'A plan cannot move to another organization.',
           errors: [orgChanged],
         });
       case 'object-owned':
@@ -138,14 +142,14 @@ export function toResult(
   else {
     // `checkPlan` has accepted it.
     const plan = result as unknown as Plan;
-    if (plan.objectId !== before.plan) faults.push({ pointer: '/objectId', detail: 'never changes' });
+    if (plan.objectId !== before.plan) faults.push({ pointer: '/objectId', detail: 'cannot be changed' });
     const document = toDocument(plan, strict);
     faults.push(...document.faults);
     // Limited like a body: otherwise the result of a GET could not be sent back by PUT.
     if (isLongerThan(maxBytes, document.body)) {
       faults.push({
         pointer: '',
-        detail: `must take at most ${maxBytes} bytes in canonical form (RFC 8785)`,
+        detail: `must be at most ${maxBytes} bytes in canonical form (RFC 8785)`,
       });
     }
     if (faults.length === 0) return document;
@@ -156,6 +160,7 @@ export function toResult(
 }
 
 function invalidResult(errors: ReturnType<typeof treeFaults>) {
-  const detail = 'The plan would become invalid, so nothing was changed; errors are about the result.';
+  const detail =
+    'The plan would become invalid, so nothing was changed. The errors refer to the resulting plan.';
   return problem('invalid-result', { detail, errors });
 }

@@ -6,7 +6,7 @@ const principal = (org: string | undefined, ...scopes: readonly string[]): Princ
   subject: 's',
   issuer: 'i',
   org,
-  ...(org === undefined && { orgFault: 'The token has no claim `tenant`.' }),
+  ...(org === undefined && { orgFault: 'The token has no `tenant` claim.' }),
   scopes: new Set(scopes),
   expiresAtS: 1,
 });
@@ -14,7 +14,7 @@ const of = (hasOrgs: boolean) => ({ hasOrgs }) as Context;
 
 test('a token without organisation is refused with the reason', () => {
   expect(() => toCaller(of(true), principal(undefined, 'plans:read'))).toThrow(
-    expect.objectContaining({ code: 'foreign-org', detail: expect.stringContaining('no claim `tenant`') }),
+    expect.objectContaining({ code: 'foreign-org', detail: expect.stringContaining('no `tenant` claim') }),
   );
 });
 

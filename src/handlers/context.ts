@@ -68,6 +68,6 @@ export interface Client {
 export function toCaller({ hasOrgs }: Context, { org, orgFault, scopes, isAnonymous }: Principal): Caller {
   const all = !isAnonymous && (!hasOrgs || scopes.has('plans:admin'));
   if (!all && org === undefined)
-    throw new Failure('foreign-org', orgFault ?? 'The token names no organisation.');
+    throw new Failure('foreign-org', orgFault ?? 'The token names no organization.');
   return { org, all };
 }

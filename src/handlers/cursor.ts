@@ -15,7 +15,7 @@ export function decodeCursor(list: string, cursor: string, form: RegExp): string
   const bytes = Buffer.from(cursor, 'base64url');
   const position = bytes.subarray(digestBytes).toString();
   if (encodeCursor(list, position) !== cursor || !form.test(position)) {
-    throw new Failure('malformed-parameter', 'The cursor belongs to another list. Start again without one.');
+    throw new Failure('malformed-parameter', 'The cursor belongs to another list. Start over without one.');
   }
   return position;
 }

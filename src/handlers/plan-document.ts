@@ -80,7 +80,7 @@ export function treeFaults(body: unknown): Fault[] {
 function strictFaults({ state, validFrom, validTo }: Plan): Fault[] {
   const faults: Fault[] = [];
   if (state !== undefined && !Object.hasOwn(states, state))
-    faults.push({ pointer: '/state', detail: 'is no state or territory of the USA (USPS)' });
+    faults.push({ pointer: '/state', detail: 'is not the postal code of a US state or territory' });
   if (validFrom !== undefined && validTo !== undefined && validTo < validFrom)
     faults.push({ pointer: '/validTo', detail: `is before validFrom, ${validFrom}` });
   return faults;

@@ -13,26 +13,27 @@ export const notFound = () => problem('not-found', { detail: 'There is no plan w
 /** @param faults those that no schema can express */
 export const invalidTree = (faults: readonly Fault[]) =>
   problem('invalid-body', {
-    detail: 'The plan contradicts itself. Fix the places listed in `errors`.',
+    detail: 'The plan contradicts itself. Fix the problems listed in `errors`.',
     errors: [...faults],
   });
 
 /** @param maxBytes the maximum size of a plan in canonical form */
 export const bodyTooLarge = (maxBytes: number) =>
   problem('body-too-large', {
-    detail: `The plan exceeds ${maxBytes} bytes in canonical form (RFC 8785), in which it is stored.`,
+    detail: `The plan exceeds ${maxBytes} bytes in its stored, canonical form (RFC 8785).`,
   });
 
 /** @param planOrg the `_org` of the plan */
 export function foreignOrg({ org }: Pick<Principal, 'org'>, planOrg: string) {
-  const detail = `The token belongs to the organisation ${JSON.stringify(org)}, so it cannot write a plan whose \`_org\` is ${JSON.stringify(planOrg)}.`;
+  const detail = `The token belongs to the organization ${JSON.stringify(org)}, so it cannot write a plan whose \`_org\` is ${JSON.stringify(planOrg)}.`;
   return problem('foreign-org', { detail });
 }
 
 /** For a `test` in a JSON patch, which reveals values of the plan, if the token may not read it. */
 export const scopeMissing = () =>
   problem('insufficient-scope', {
-    detail: 'A `test` reveals stored values, so it needs a token with the scope plans:read. Remove `test`.',
+    detail:
+      'A `test` reveals stored values, so it requires the plans:read scope. Remove `test`, or use a token with that scope.',
     // RFC 6750 §3.1
     headers: {
       'www-authenticate':
@@ -62,7 +63,7 @@ export function preconditionFailed(revision: string | undefined, ifNoneMatch?: s
 export const outdated = () =>
   problem('precondition-failed', {
     detail:
-      'Somebody has changed or deleted the plan since the revision of this line. Export it again, and repeat your change.',
+      "Someone has changed or deleted the plan since this line's revision. Export it again and reapply your change.",
   });
 
 /**
@@ -73,14 +74,14 @@ export const outdated = () =>
  */
 export function objectOwned(clashes: readonly Clash[], body: string) {
   const named = clashes.map(({ objectId, owner }) =>
-    owner === undefined ? objectId : `${objectId} (of ${owner})`,
+    owner === undefined ? objectId : `${objectId} (in ${owner})`,
   );
   const owner = clashes.find((clash) => clash.owner !== undefined)?.owner;
   const owners = new Map(clashes.map((clash) => [clash.objectId, clash.owner]));
   return problem('object-owned', {
     detail:
-      `These objectIds are already in use: ${named.join(', ')}. Each objectId must be unique in the whole ` +
-      'store. Use other ids, for example ones that begin with the id of their plan.',
+      `These objectIds are already in use: ${named.join(', ')}. Each objectId must be unique across the ` +
+      "store. Use different IDs, for example by prefixing them with the plan's ID.",
     ...(owner !== undefined && { owner }),
     errors: listNodes(tree, JSON.parse(body)).flatMap((node) => {
       if (!owners.has(node.id)) return [];

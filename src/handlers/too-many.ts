@@ -4,8 +4,8 @@ const retryAfterS = 5;
 
 /** Returns the error for a caller that has reached its limit. */
 export function tooMany(what: string, max: number, isAnonymous = false): Failure {
-  const who = isAnonymous ? 'address' : 'organisation';
-  const detail = `Your ${who} has reached its limit of ${max} open ${what}. Finish one, or retry later.`;
+  const who = isAnonymous ? 'address' : 'organization';
+  const detail = `Your ${who} has reached its limit of ${max} open ${what}. Wait for one to finish, or retry later.`;
   return new Failure('too-many-requests', detail, { retryAfterS });
 }
 

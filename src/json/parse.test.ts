@@ -10,14 +10,14 @@ function describeFault(text: string): string | undefined {
 
 describe('finds the first fault', () => {
   test.each([
-    ['{"a":1,}', '1:8 a name in double quotes is expected'],
-    ['{\n  "a": 1\n  "b": 2\n}', '3:3 a comma is expected'],
-    ['{"a": 1,\r\n "b" 2}', '2:6 a colon is expected'],
+    ['{"a":1,}', '1:8 expected a property name in double quotes'],
+    ['{\n  "a": 1\n  "b": 2\n}', '3:3 expected a comma'],
+    ['{"a": 1,\r\n "b" 2}', '2:6 expected a colon'],
     ["{'a': 1}", '1:2 this is not valid JSON'],
     ['{"a": NaN}', '1:7 this is not valid JSON'],
-    ['[1,\n2,\n]', '3:1 a value is expected'],
+    ['[1,\n2,\n]', '3:1 expected a value'],
     ['{"a": // no\n1}', '1:7 comments are not allowed'],
-    ['{"a": 01}', '1:8 a comma is expected'],
+    ['{"a": 01}', '1:8 expected a comma'],
     ['[1.]', '1:2 a number is incomplete'],
     ['{"a": "x\ny"}', '1:7 a string has no closing quote'],
     ['{"a": "x\u0001y"}', '1:7 control characters in a string must be escaped'],
@@ -26,7 +26,7 @@ describe('finds the first fault', () => {
     ['{"a": "x', '1:7 a string has no closing quote'],
     ['{"a": 1', '1:8 a closing } is missing'],
     ['{"a": [1, 2', '1:12 a closing ] is missing'],
-    ['{"a":1}\n{"a":2}', '2:1 nothing may follow the value'],
+    ['{"a":1}\n{"a":2}', '2:1 there is unexpected text after the value'],
   ])('in %j', (text, expected) => {
     expect(describeFault(text)).toBe(expected);
   });
@@ -58,7 +58,7 @@ test('agrees with JSON.parse on what is valid', () => {
 
 test('finds the first fault of a long text in linear time', () => {
   expectLinearTime(() => {
-    expect(describeFault('[},'.repeat(300_000))).toBe('1:2 a value is expected');
+    expect(describeFault('[},'.repeat(300_000))).toBe('1:2 expected a value');
     expect(describeFault(`"${'\\u0000'.repeat(200_000)}`)).toContain('closing quote');
     expect(describeFault(`[${'\n1,'.repeat(300_000)}x]`)).toStartWith('300001:3 ');
   });

@@ -50,13 +50,13 @@ export function parseJson(
 const endExpected = 'EndOfFileExpected';
 /** Descriptions, by the parser's name of the error. */
 const problems: Readonly<Record<string, string>> = {
-  PropertyNameExpected: 'a name in double quotes is expected',
-  ValueExpected: 'a value is expected',
-  ColonExpected: 'a colon is expected',
-  CommaExpected: 'a comma is expected',
+  PropertyNameExpected: 'expected a property name in double quotes',
+  ValueExpected: 'expected a value',
+  ColonExpected: 'expected a colon',
+  CommaExpected: 'expected a comma',
   CloseBraceExpected: 'a closing } is missing',
   CloseBracketExpected: 'a closing ] is missing',
-  [endExpected]: 'nothing may follow the value',
+  [endExpected]: 'there is unexpected text after the value',
   InvalidCommentToken: 'comments are not allowed',
   UnexpectedEndOfString: 'a string has no closing quote',
   UnexpectedEndOfNumber: 'a number is incomplete',
@@ -97,7 +97,7 @@ export function findRepeatedName(text: string, value: unknown): JsonFault | unde
     const names = objects.at(-1);
     if (names?.has(name) !== true) names?.add(name);
     else {
-      const problem = 'a name occurs for the second time in its object';
+      const problem = 'a property name appears twice in the same object';
       throw new JsonFaultError({ line: line + 1, column: column + 1, problem, isAfterValue: false });
     }
   };

@@ -73,7 +73,7 @@ function mayBeNew(zipCodes: ZipCodes, zipCode: string, county: string): boolean 
 function choose(counties: readonly County[], given: string, isAssumed: boolean): Location {
   const [only, ...others] = counties;
   if (only !== undefined && others.length === 0) return { kind: 'found', ...only, isAssumed };
-  const detail = `This ${given} can be in ${listNames(counties)}. Send the county where the household lives.`;
+  const detail = `This ${given} could be in ${listNames(counties)}. Send the county where the household lives.`;
   return { kind: 'ambiguous', detail, counties };
 }
 

@@ -36,7 +36,7 @@ export function findChanges(from: Plan, to: Plan): Difference {
 /** Says how two plans differ. */
 export function describeChanges(from: Plan, to: Plan): ChangeLine[] {
   const { changes, isComplete } = findChanges(from, to);
-  if (changes.length === 0) return [{ name: 'Only ids, or the order of lists' }];
+  if (changes.length === 0) return [{ name: 'Only IDs or list order' }];
   const [lines = []] = describeRevisions(to, [changes]);
   return isComplete ? lines : [...lines, { name: 'And more' }];
 }

@@ -14,6 +14,9 @@ export const withoutMixing = oncePerMarket((market): Market => {
 export const noteFictional = oncePerMarket(({ cards }): readonly Note[] => {
   if (!cards.some(({ plan }) => plan.isFictional)) return [];
   return [
-    { code: 'fictional', text: 'These plans and their prices are fictional examples. Nobody can buy them.' },
+    {
+      code: 'fictional',
+      text: 'These plans and their prices are fictional examples. They are not for sale.',
+    },
   ];
 });

@@ -133,7 +133,7 @@ function readTexts(parameter: Parameter, texts: readonly string[], faults: Fault
     return checked(parameter, values, faults);
   }
   if (second === undefined) return readText(parameter, first, faults);
-  faults.push({ pointer: name, detail: 'must be given once' });
+  faults.push({ pointer: name, detail: 'must be given only once' });
   return undefined;
 }
 

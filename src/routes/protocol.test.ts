@@ -173,7 +173,7 @@ describe('parameters', () => {
     expect(response.status).toBe(400);
     expect(await readErrors(response)).toEqual([
       'tag/1 must be an integer',
-      'limit must be given once',
+      'limit must be given only once',
       'inStock must be a boolean',
       'title is required',
       'x-shelf/0 must be an integer',

@@ -25,13 +25,13 @@ test.each([
     400,
     {
       type: 'urn:planbase:problem:malformed-body',
-      detail: expect.stringMatching(/line 1, column \d+, a name/),
+      detail: expect.stringMatching(/line 1, column \d+, a property name/),
     },
   ]);
 });
 
 test('so is a line of an import', () => {
   expect(readLine(new TextEncoder().encode(repeated), 10_000)).toMatchObject({
-    refused: { status: 400, body: { detail: expect.stringMatching(/at column \d+, a name/) } },
+    refused: { status: 400, body: { detail: expect.stringMatching(/at column \d+, a property name/) } },
   });
 });

@@ -63,7 +63,7 @@ export async function readRequestBody(
   if (check === undefined) value = request.body ?? new Blob().stream();
   else {
     try {
-      const hint = bulk && `To send many, use ${bulk} with one on each line (application/x-ndjson).`;
+      const hint = bulk && `To send more than one, use ${bulk} with one per line (application/x-ndjson).`;
       const parsed = parseJson(await readBytes(request, limits, reservation), jsonMessages(hint));
       if ('detail' in parsed) throw malformed(parsed.detail);
       value = parsed.value;
@@ -91,7 +91,7 @@ function invalid(
     first?.pointer === '' &&
     first.detail.startsWith('must be ');
   const list = hint === undefined ? 'The body is a list.' : `The body is a list. ${hint}`;
-  const detail = isList ? list : 'Fix the places listed in `errors`.';
+  const detail = isList ? list : 'Fix the problems listed in `errors`.';
   return new HttpProblemError('invalid-body', { detail, errors: [...faults, ...further] });
 }
 

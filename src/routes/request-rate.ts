@@ -16,7 +16,7 @@ export class RequestRate {
   #endsMs = 0;
 
   constructor(maxPerOrg: number, maxPerAddress = maxPerOrg) {
-    this.#perOrg = toQuota('org', 'Your organisation', maxPerOrg);
+    this.#perOrg = toQuota('org', 'Your organization', maxPerOrg);
     this.#perAddress = toQuota('address', 'Your address', maxPerAddress);
   }
 
@@ -42,7 +42,7 @@ export class RequestRate {
     headers['ratelimit'] = `"${name}";r=${Math.max(max - count, 0)};t=${resetS}`;
     if (count > max) {
       throw new HttpProblemError('too-many-requests', {
-        detail: `${who} has sent ${max} requests in this minute. Retry after ${resetS} s.`,
+        detail: `${who} has reached its limit of ${max} requests per minute. Retry after ${resetS} s.`,
         headers: { 'retry-after': resetS },
       });
     }

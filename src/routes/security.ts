@@ -51,7 +51,7 @@ export function unauthorized({ code, detail }: AuthenticationFailure, realm: str
 export function insufficient(scopes: readonly string[], realm: string): HttpProblemError {
   const scope = scopes.join(' ');
   return new HttpProblemError('insufficient-scope', {
-    detail: `The token needs the scope ${scope}.`,
+    detail: `The token needs the ${scope} scope.`,
     headers: { 'www-authenticate': challenge({ realm, error: 'insufficient_scope', scope }) },
   });
 }

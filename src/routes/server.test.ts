@@ -293,9 +293,12 @@ describe('request bodies', () => {
   });
 
   test.each([
-    ['{"a":1,}', 'at line 1, column 8, a name in double quotes is expected.'],
-    ['{\n  "a": 1\n  "b": 2\n}', 'at line 3, column 3, a comma is expected.'],
-    ['{}\n{}', 'at line 2, column 1, nothing may follow the value. To send many, use POST /v1/imports'],
+    ['{"a":1,}', 'at line 1, column 8, expected a property name in double quotes.'],
+    ['{\n  "a": 1\n  "b": 2\n}', 'at line 3, column 3, expected a comma.'],
+    [
+      '{}\n{}',
+      'at line 2, column 1, there is unexpected text after the value. To send more than one, use POST /v1/imports',
+    ],
     ['', 'The body is empty.'],
   ])('that are malformed are rejected with line and column: %j', async (body, expected) => {
     const problem = await readProblem(await send('POST', '/v1/plans', json, body));
@@ -304,7 +307,7 @@ describe('request bodies', () => {
 
   test('that are lists are rejected with a hint to the import', async () => {
     const problem = await readProblem(await send('POST', '/v1/plans', json, `[${planText}]`));
-    expect(problem.detail).toContain('The body is a list. To send many, use POST /v1/imports');
+    expect(problem.detail).toContain('The body is a list. To send more than one, use POST /v1/imports');
     expect(problem.errors).toEqual([{ pointer: '', detail: 'must be an object' }]);
   });
 
@@ -376,11 +379,13 @@ describe('request bodies', () => {
     const problem = await readProblem(await send('POST', '/v1/plans', json, JSON.stringify(broken)));
     expect(problem.type).toBe('urn:planbase:problem:invalid-body');
     expect(problem.errors?.toSorted((a, b) => (a.pointer < b.pointer ? -1 : 1))).toEqual([
-      { pointer: '/creationDate', detail: 'is a day that does not exist' },
+      { pointer: '/creationDate', detail: 'is a date that does not exist' },
       { pointer: '/planCostShares/copay', detail: 'must be >= 0' },
       {
         pointer: '/x',
-        detail: expect.stringContaining('is not an allowed property; allowed are planCostShares, '),
+        detail: expect.stringContaining(
+          'is not an allowed property; allowed properties are planCostShares, ',
+        ),
       },
     ]);
   });
@@ -483,7 +488,7 @@ test('every problem has an id, by which the log has the request', async () => {
 });
 
 test.each([
-  ['q=', 'q must have at least 1 character; leave out what has no value'],
+  ['q=', 'q must have at least 1 character; omit it if it has no value'],
   ['state[]=TX', 'state[] is not a query parameter of this operation; did you mean state?'],
   [
     'include=plan,total',
@@ -493,7 +498,7 @@ test.each([
     'createdFrom=2026-02-03+01',
     'createdFrom must be a valid date in the form yyyy-MM-dd; a + in a URL means a space, so write it as %2B',
   ],
-  ['createdFrom=2026-02-30', 'createdFrom is a day that does not exist'],
+  ['createdFrom=2026-02-30', 'createdFrom is a date that does not exist'],
   ['createdFrom=30.2.2026', 'createdFrom must be a valid date in the form yyyy-MM-dd'],
 ])('has one true error for %s', async (query, expected) => {
   const { errors } = await readProblem(await send('GET', `/v1/plans?${query}`));

@@ -111,8 +111,8 @@ export function createServer<Context>({
           return app.fetch(decoded);
         }
         const advice = new URL(url).pathname.endsWith('/')
-          ? 'Remove the slash at its end, or add the id that is missing.'
-          : 'If an id in it contains a slash, write that as %2F.';
+          ? 'Remove the trailing slash, or add the missing ID.'
+          : 'If an ID in the path contains a slash, encode it as %2F.';
         const detail = `There is no operation at this path. ${advice}`;
         return write(call, set, problem('not-found', { detail }));
       }

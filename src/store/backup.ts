@@ -72,7 +72,7 @@ export async function readChanges(store: Store, position: number): Promise<Chang
   const [kind, reached, , ...rest] = (await patiently(() =>
     call(store, 'feed_page', '', '1', position, pageChanges, pageBytes),
   )) as ['changes' | 'lost' | 'future', ...string[]];
-  if (kind === 'future') throw new Failure('unavailable', 'Redis has lost changes meanwhile. Try again.');
+  if (kind === 'future') throw new Failure('unavailable', 'Redis lost changes during the backup. Try again.');
   if (kind === 'lost') return { oldest: Number(reached) };
   const records = await Promise.all(
     inGroups(rest, 3).map(async ([revision = '', change = '', body = '']) => {

@@ -57,14 +57,14 @@ export function clockWarnings({
     const seconds = Math.round(Math.abs(offsetMs) / 1_000);
     warnings.push({
       kind: 'offset',
-      text: `The clock of Redis is ${seconds} s ${offsetMs > 0 ? 'ahead of' : 'behind'} the clock of this process. Synchronise both with NTP: the store uses the clock of Redis.`,
+      text: `The Redis clock is ${seconds} s ${offsetMs > 0 ? 'ahead of' : 'behind'} this process's clock. Synchronize both with NTP, because the store uses the Redis clock.`,
     });
   }
   if (aheadMs > toleratedMs) {
     const seconds = Math.round(aheadMs / 1_000);
     warnings.push({
       kind: 'ahead',
-      text: `The last revision is ${seconds} s ahead of the clock of Redis, which was set back. Writes continue normally. Until the clock has caught up, reported ages are wrong and retries are late.`,
+      text: `The last revision is ${seconds} s ahead of the Redis clock, which was set back. Writes continue normally. Until the clock has caught up, reported ages are wrong and retries are late.`,
     });
   }
   return warnings;

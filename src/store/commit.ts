@@ -249,7 +249,7 @@ function adviceFor(request: CommitRequest): string {
   // A repeated create or upsert is `unchanged`. A revision can only be deleted once.
   const isOnce = request.operation === 'create' || 'upsert' in request;
   const deletesRevision = request.operation === 'delete' && request.ifMatch !== '*';
-  if (isOnce || deletesRevision) return 'Retry: the write is not applied twice.';
+  if (isOnce || deletesRevision) return 'It is safe to retry; the write will not be applied twice.';
   return 'Read the plan before you retry.';
 }
 

@@ -56,12 +56,12 @@ export async function requireDurable(store: Store): Promise<void> {
 
 /** In cluster mode, Redis does not replicate `PUBLISH`, so the barrier would let answers pass at once. */
 export const clusterRefusal =
-  'Redis is in cluster mode, in which Planbase cannot wait for replicas, so a failover would lose confirmed writes. Remove cluster-enabled from its configuration.';
+  'Redis is in cluster mode, where Planbase cannot wait for replicas, so a failover would lose confirmed writes. Remove cluster-enabled from its configuration.';
 
 /** Returns why processes must not work with such a Redis; undefined if they may. */
 export function describeRefusal({ evictionPolicy, isCluster, replicas }: Durability): string | undefined {
   if (evictionPolicy === 'noeviction') return isCluster && replicas ? clusterRefusal : undefined;
-  return `Redis removes keys when its memory is full (maxmemory-policy ${evictionPolicy}), so plans would be lost. Set maxmemory-policy noeviction.`;
+  return `Redis evicts keys when its memory is full (maxmemory-policy ${evictionPolicy}), so plans would be lost. Set maxmemory-policy noeviction.`;
 }
 
 /** Returns how acknowledged writes may be lost, with the remedy. */
@@ -69,7 +69,7 @@ export function listWarnings(durability: Durability): string[] {
   const warnings = listFsyncWarnings(durability);
   if (!durability.hasMemoryLimit)
     warnings.push(
-      'Redis has no memory limit, so it takes writes until its machine has no memory left and kills it. Set maxmemory.',
+      'Redis has no memory limit, so it accepts writes until its machine runs out of memory and kills it. Set maxmemory.',
     );
   if (durability.replicas !== undefined) warnings.push(...listReplicaSettings(durability.replicas));
   return warnings;
@@ -81,7 +81,7 @@ function listReplicaSettings({ backlogBytes, hasMinimum }: ReplicaState): string
   const warnings: string[] = [];
   if (backlogBytes < minBacklogBytes)
     warnings.push(
-      'After a failover, the replicas of Redis need a copy of all data, because their backlog is small. On all servers: Set repl-backlog-size 256mb.',
+      'After a failover, the Redis replicas need a full resync, because their backlog is small. On all servers: Set repl-backlog-size 256mb.',
     );
   if (hasMinimum)
     warnings.push(
@@ -95,9 +95,9 @@ export function listMissingReplicas({ replicas }: Durability): string[] {
   if (replicas === undefined || replicas.required === replicas.known) return [];
   const { required, known } = replicas;
   if (required === 0)
-    return ['No replica of Redis is in sync, so all writes stop if Redis dies. Start the replicas.'];
+    return ['No Redis replica is in sync, so all writes stop if Redis fails. Start the replicas.'];
   return [
-    `Only ${required} of ${known} replicas of Redis are in sync. Start the others, or replace their machines.`,
+    `Only ${required} of ${known} Redis replicas are in sync. Start the others, or replace their machines.`,
   ];
 }
 
@@ -111,17 +111,17 @@ function listFsyncWarnings({ isAppendOnly, fsync, pausesFsync }: Durability): st
     case 'always':
       if (!pausesFsync) return [];
       return [
-        'Redis does not sync its append-only file while it rewrites it, so the death of its machine loses acknowledged writes. Set no-appendfsync-on-rewrite no.',
+        'Redis does not sync its append-only file during a rewrite, so a machine crash loses acknowledged writes. Set no-appendfsync-on-rewrite no.',
       ];
     case 'everysec':
       return [
-        'Redis syncs its append-only file once a second, so the death of its machine loses up to two seconds of acknowledged writes. Set appendfsync always.',
+        'Redis syncs its append-only file once a second, so a machine crash loses up to two seconds of acknowledged writes. Set appendfsync always.',
       ];
     case undefined:
-      return ['appendfsync is unknown, because Redis refuses CONFIG GET. Make sure that it is always.'];
+      return ['appendfsync is unknown, because Redis refuses CONFIG GET. Make sure it is set to always.'];
     default:
       return [
-        `Redis does not sync its append-only file (appendfsync ${fsync}), so the death of its machine loses acknowledged writes. Set appendfsync always.`,
+        `Redis does not sync its append-only file (appendfsync ${fsync}), so a machine crash loses acknowledged writes. Set appendfsync always.`,
       ];
   }
 }

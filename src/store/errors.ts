@@ -64,7 +64,7 @@ export function asFailure(error: unknown): unknown {
   }
   if (temporary.has(code)) return unavailable(`redis: ${code}`, error);
   if (!permanent.has(code)) return error;
-  const detail = 'The store rejects requests until an operator fixes its configuration.';
+  const detail = 'The store is rejecting requests until an operator fixes its configuration.';
   return new Failure('unavailable', detail, { retryAfterS: 30, reason: `redis: ${code}`, cause: error });
 }
 

@@ -36,9 +36,9 @@ export function memoryWarnings(memory: Memory): string[] {
   const rejected =
     memory.usedBytes < memory.limitBytes
       ? 'creates, and writes that make a plan larger, are rejected'
-      : 'all writes but deletes are rejected';
+      : 'all writes except deletes are rejected';
   const percent = Math.floor((memory.usedBytes / memory.limitBytes) * 100);
-  return [`Redis uses ${percent} % of maxmemory, so ${rejected}. Delete plans or raise maxmemory.`];
+  return [`Redis uses ${percent}% of maxmemory, so ${rejected}. Delete plans or raise maxmemory.`];
 }
 
 /** Measures Redis' memory. */

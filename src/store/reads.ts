@@ -168,6 +168,6 @@ export async function checkReadiness(store: Store): Promise<void> {
   const refused = isChecked ? undefined : describeRefusal(await mapRedisErrors(checkDurability(store)));
   if (refused !== undefined) throw new Failure('unavailable', refused, { retryAfterS: 5 });
   if (store.cache?.isWarm === false) {
-    throw new Failure('unavailable', 'The cache is still being filled.', { retryAfterS: 1 });
+    throw new Failure('unavailable', 'The cache is still warming up.', { retryAfterS: 1 });
   }
 }

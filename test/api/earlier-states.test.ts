@@ -140,8 +140,8 @@ describe('undoing a revision', () => {
     expect((await undo(path, deleted)).result).toEqual(before as never);
     expect(await get(path)).toEqual(before);
     for (const [revision, detail] of [
-      [deleted, 'The plan has been created again since this deletion.'],
-      [first, 'This revision has created the plan. To undo that, delete the plan.'],
+      [deleted, 'The plan has been re-created since this deletion.'],
+      [first, 'This revision created the plan. To undo that, delete the plan.'],
     ] as const) {
       expect((await undo(path, revision, { 'if-match': '*' })).result).toMatchObject([409, { detail }]);
     }

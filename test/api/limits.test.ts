@@ -51,7 +51,7 @@ test.each<[string, Services, (all: Services) => unknown]>([
   expect(await (await patch(more)).json()).toMatchObject({
     status: 422,
     type: 'urn:planbase:problem:invalid-result',
-    errors: [{ pointer: '', detail: `must take at most ${bodyBytes} bytes in canonical form (RFC 8785)` }],
+    errors: [{ pointer: '', detail: `must be at most ${bodyBytes} bytes in canonical form (RFC 8785)` }],
   });
   const read = await send('GET', path);
   const etag = read.headers.get('etag');

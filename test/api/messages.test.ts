@@ -22,7 +22,7 @@ describe('a rejected plan', () => {
     second.objectId = first.objectId;
     const body = { ...plan, creationDate: '02-30-2017' };
     const expected = [
-      { pointer: '/creationDate', detail: 'is a day that does not exist' },
+      { pointer: '/creationDate', detail: 'is a date that does not exist' },
       { pointer: '/planCostShares/_org', detail: 'must equal the _org of the plan' },
       { pointer: '/linkedPlanServices/1/objectId', detail: 'is already used by /linkedPlanServices/0' },
     ];
@@ -52,7 +52,7 @@ describe('a rejected plan', () => {
   test('is probably a mistake, and is only refused with `handling=strict`', async () => {
     const plan = { ...planNumber(unique()), state: 'XX', validFrom: '2026-02-01', validTo: '2026-01-31' };
     const errors = [
-      { pointer: '/state', detail: 'is no state or territory of the USA (USPS)' },
+      { pointer: '/state', detail: 'is not the postal code of a US state or territory' },
       { pointer: '/validTo', detail: 'is before validFrom, 2026-02-01' },
     ];
     const strict = { prefer: 'handling=strict' };
@@ -98,7 +98,7 @@ describe('a rejected plan', () => {
     };
     const lists = { linkedPlanServices: [{ objectId: unique(), planserviceCostShares: { copay: 3 } }] };
     const { errors } = await patch('application/json', lists);
-    const detail = 'is new, because the plan has no object with this objectId';
+    const detail = 'is treated as new, because the plan has no object with this objectId';
     expect(errors?.[0]).toEqual({ pointer: '/linkedPlanServices/2', detail });
     expect((await patch('application/merge-patch+json', lists)).detail).toContain('as application/json');
     const removed = await patch('application/json', { planType: null });
@@ -130,7 +130,7 @@ describe('a rejected plan', () => {
   test('of another organisation reports the organisation of the token', async () => {
     const authorization = `Bearer ${await token({ org: 'other.example' })}`;
     const { status, detail } = await post(planNumber(unique()), { authorization });
-    expect([status, detail]).toEqual([403, expect.stringContaining('the organisation "other.example"')]);
+    expect([status, detail]).toEqual([403, expect.stringContaining('the organization "other.example"')]);
   });
 });
 
@@ -144,12 +144,12 @@ test('an import with pretty-printed JSON or a list explains the format', async (
     problem: {
       detail:
         'The line is not valid JSON (RFC 8259): at column 2, a closing } is missing. ' +
-        'A line is one whole plan: write it without line breaks.',
+        'Write each plan on a single line.',
     },
   });
   const [list] = await importAll(`${api}/v1/imports`, bearer, JSON.stringify([planNumber(unique())]));
   expect(list).toMatchObject({
     status: 422,
-    problem: { detail: expect.stringContaining('a line of its own') },
+    problem: { detail: expect.stringContaining('its own line') },
   });
 });

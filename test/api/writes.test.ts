@@ -9,7 +9,7 @@ describe('creating a plan', () => {
     const plan = planNumber(unique());
     const etag = (await call('POST', '/v1/plans', { body: plan })).headers.get('etag') ?? '';
     for (const [body, expected, detail] of [
-      [plan, etag, /^The stored plan is equal/],
+      [plan, etag, /^The stored plan is identical/],
       [{ ...plan, planType: 'another' }, null, /different objectIds/],
     ] as const) {
       const again = await call('POST', '/v1/plans', { body });

@@ -80,8 +80,8 @@ test('a repair removes documents without a plan, and reports those with too high
   expect(lines).toContain(
     `surplus   plan ""  object "${removable.id}"  routed by "${routing}"  found ${version}`,
   );
-  expect(errors).toContain('surplus documents removed: 1');
-  expect(errors).toContain('Surplus documents that cannot be removed');
+  expect(errors).toContain('extra documents removed: 1');
+  expect(errors).toContain('Extra documents that cannot be removed');
   expect([code, lines.at(-1)]).toEqual([1, 'Differences: 1 surplus.']);
   await removeDocument(names.plans, ahead);
 });
@@ -92,7 +92,7 @@ test('prints a thousand findings and the number of all others', async () => {
   const some = await planbase.run('audit', '--index', 'no-such-index');
   expect(some.code).toBe(1);
   expect(some.lines.filter((line) => line.startsWith('missing'))).toHaveLength(1_000);
-  const more = Number(/^… and (\d+) more: --all prints them\.$/.exec(some.lines[1_000] ?? '')?.[1]);
+  const more = Number(/^… and (\d+) more\. Use --all to print them\.$/.exec(some.lines[1_000] ?? '')?.[1]);
   expect(more).toBeGreaterThanOrEqual(8);
   const all = await planbase.run('audit', '--index', 'no-such-index', '--all');
   expect(all.lines.filter((line) => line.startsWith('missing'))).toHaveLength(1_000 + more);

@@ -120,7 +120,7 @@ test('./dev up runs the engines as containers and removes them', async () => {
 
   const noImage = { REDIS_VERSION: 'none' };
   expect(dev(['up', '--engines', 'containers'], noImage)).rejects.toThrow('docker pull');
-  expect(dev(['up'], noImage)).rejects.toThrow('The engines run from packages instead.');
+  expect(dev(['up'], noImage)).rejects.toThrow('Running the engines from packages instead.');
 
   // This fails unless a search finds the example plan.
   await dev(['up', '--detach']);

@@ -58,7 +58,7 @@ test('signs in at the issuer with PKCE', async () => {
   const opened = page.context().waitForEvent('page');
   await dialog.getByRole('button', { name: 'Apply given OAuth2 credentials' }).click();
   const login = await opened;
-  await login.getByLabel('Subject').fill('reader-of-docs');
+  await login.getByLabel('User name').fill('reader-of-docs');
   expect(new URL(login.url()).origin).toBe(issuer);
   const closed = login.waitForEvent('close');
   await login.getByRole('button', { name: 'Sign in' }).click();

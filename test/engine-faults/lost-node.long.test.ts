@@ -36,7 +36,7 @@ test('a rebuild begins again if a node with a part of the new index is lost', as
   const lost = await untilEnded(planbase, rebuild);
   expect(lost).toMatchObject({
     outcome: 'failed',
-    reason: expect.stringContaining('another rebuild begins'),
+    reason: expect.stringContaining('another rebuild is starting'),
   });
   await until('the next rebuild has finished', waitMs, async () => {
     const { rebuild: next } = await planbase.pipeline();

@@ -90,7 +90,7 @@ test('finds an insurer and an id, and names what is written similarly', async ()
   await heading('1 plan').waitFor();
   await page.getByLabel('Service, plan or insurer').fill('Ozempic');
   await page.getByRole('button', { name: 'Search' }).click();
-  await heading('No service or plan is called “Ozempic”').waitFor();
+  await heading('No service or plan matches “Ozempic”').waitFor();
   await page.getByText('check the plan’s drug list').waitFor();
 });
 
@@ -150,7 +150,7 @@ test('changes a price unless somebody else was faster, and undoes a change', asy
   expect((await change(72.5)).status).toBe(200);
   await price.fill('$75');
   await specialist.getByRole('button', { name: 'Save' }).click();
-  await specialist.getByText('Somebody else has changed this price to $72.50').waitFor();
+  await specialist.getByText('Someone else changed this to $72.50').waitFor();
   const changes = page.getByRole('region', { name: 'Who changed what' });
   await changes.getByText('$70 copay → $72.50 copay').waitFor();
   await expectGoodView(page);

@@ -167,7 +167,7 @@ test('keeps back what somebody else has changed, until people decide otherwise',
   // Meanwhile, she changes it again.
   await changeAsOther(1, 0, 35);
   await press('Apply to 1 plan');
-  await page.getByRole('alert').getByText('Somebody has changed it meanwhile').waitFor();
+  await page.getByRole('alert').getByText('Someone changed it in the meantime').waitFor();
   expect(await readCopay(1)).toBe(60);
   await expectGoodView(page);
 });

@@ -33,7 +33,7 @@ test('redrives a dead letter, and shows the way of a write', async () => {
   await expectGoodView(page);
   await item.getByRole('button', { name: 'Redrive' }).click();
   await item.waitFor({ state: 'detached' });
-  await page.getByLabel('Id of the plan').fill(plan);
+  await page.getByLabel('Plan ID').fill(plan);
   await page.getByRole('button', { name: 'Show' }).click();
   await page.getByText(/searchable: \d+ ms/).waitFor();
 });

@@ -37,7 +37,7 @@ export async function openExamples() {
 /** Signs in as somebody of an organization, on the page that was opened. */
 export async function signIn(page: Page, org: string, isOperator = false): Promise<void> {
   await page.getByRole('button', { name: 'Sign in' }).click();
-  await page.getByRole('textbox', { name: 'Organisation' }).fill(org);
+  await page.getByRole('textbox', { name: 'Organization' }).fill(org);
   await page.getByLabel('Operator').setChecked(isOperator);
   await page.getByRole('button', { name: 'Sign in' }).click();
   await page.getByRole('button', { name: 'Sign out' }).waitFor();

@@ -76,6 +76,6 @@ test('only the examples that nobody has changed are removed', async () => {
   const patching = { ...anyRevision, 'content-type': 'application/merge-patch+json' };
   await call('PATCH', `/v1/plans/${changedId}`, { body: { planName: 'Changed' }, headers: patching });
   await removeExamples(target);
-  expect(printed.at(-1)).toBe('Removed 121 example plans. Kept 1 that somebody has changed.');
+  expect(printed.at(-1)).toBe('Removed 121 example plans. Kept 1 that someone changed.');
   expect((await call('GET', `/v1/plans/${changedId}`, { headers })).status).toBe(200);
 });

@@ -27,7 +27,7 @@ test('the example plans answer the question of the tour, and are written once', 
   await write();
   expect(printed).toEqual([
     'examples/plans.csv: 12 plans were written',
-    'examples/plans.csv: 0 plans were written, 12 were there already',
+    'examples/plans.csv: 0 plans were written, 12 already existed',
   ]);
   for (;;) {
     if ((await list('/v1/plans?include=total')).total === 12) break;

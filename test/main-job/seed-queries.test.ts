@@ -95,7 +95,7 @@ describe('./dev up, with other plans in the index', () => {
   test('checks its own plan and counts others separately', async () => {
     const { isFound, text } = await mainJob();
     expect(isFound).toBe(true);
-    expect(text).toMatch(/copay greater than or equal to 1 +1 +1 {2}and 1 of other plans/);
+    expect(text).toMatch(/copay greater than or equal to 1 +1 +1 {2}plus 1 from other plans/);
   });
 
   test('names the indices if another installation has the plan, too', async () => {
@@ -120,6 +120,6 @@ describe('./dev up, with other plans in the index', () => {
     expect((await call('PATCH', path, patch)).status).toBe(200);
     const { isFound, text } = await mainJob();
     expect(isFound).toBe(true);
-    expect(text).toContain('was changed since it was written');
+    expect(text).toContain('has changed since it was written');
   });
 });

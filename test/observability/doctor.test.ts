@@ -57,7 +57,9 @@ test('finds an index that a full disk has made read-only, and opens it again', a
   await send('PUT', `/${history}`);
   await blockIndex(history);
   const findBlocked = async () =>
-    (await findAll([], { NAME_PREFIX: scope })).filter(({ problem }) => problem.includes('takes no writes'));
+    (await findAll([], { NAME_PREFIX: scope })).filter(({ problem }) =>
+      problem.includes('is blocking writes'),
+    );
   const [blocked] = await findBlocked();
   expect(blocked?.problem).toStartWith(history);
   await $`sh -c ${/curl .*/.exec(blocked?.fix ?? '')?.[0] ?? ''}`.quiet();
@@ -70,7 +72,7 @@ test('finds unwatched disks and engines that do not respond', async () => {
   const { findings, notes } = await run(['--rabbitmq-management', management]);
   expect(findings.map(({ part }) => part)).not.toContain('rabbitmq');
   const problems = findings.map(({ problem }) => problem).join('\n');
-  expect(problems).toContain('Elasticsearch does not watch its disks');
+  expect(problems).toContain('Elasticsearch does not monitor disk space');
   // One node works, so its missing copies need no action. Long tests have three.
   expect(problems).not.toContain('copies');
   expect(notes.some((note) => note.includes('There is one node'))).toBe(instance.nodes.length === 1);
@@ -91,7 +93,7 @@ test('says what the API accepts of a token', async () => {
   const ofIssuer = async (value: string) =>
     (await findAll(['--token', value])).filter(({ part }) => part === 'issuer').map(({ problem }) => problem);
   const { notes } = await run(['--token', await token()]);
-  expect(notes).toContainEqual(expect.stringMatching(/accepted, with plans:.* organisation example\.com\./));
+  expect(notes).toContainEqual(expect.stringMatching(/accepted, with plans:.* organization example\.com\./));
   expect(await ofIssuer('abc')).toEqual([expect.stringContaining('The token is rejected')]);
   const other = { AUTH_ORG_CLAIM: 'tenant' };
   const found = await findAll(['--token', await token()], other);

@@ -138,7 +138,7 @@ test('writes after a backup are recovered from the history', async () => {
   await replace({ ...giver, linkedPlanServices: kept });
   await planbase.create({ ...heir, linkedPlanServices: [moved] });
   await planbase.untilAtRest();
-  expect(await succeed('recover')).toEqual(['No plan is lost.']);
+  expect(await succeed('recover')).toEqual(['No plans are lost.']);
 
   await stopRoles();
   await redis.store.redis.flushall();
@@ -202,7 +202,7 @@ test('a backup is restored beside its original, and not over it', async () => {
   expect((await call('GET', pathOf(plan), { base })).status).toBe(200);
 
   const again = await runCommand(['restore', folder], copy);
-  expect([again.code, again.errors]).toEqual([1, expect.stringContaining('has data already')]);
+  expect([again.code, again.errors]).toEqual([1, expect.stringContaining('already has data')]);
   expect((await runCommand(['restore', folder, '--history'], copy)).code).toBe(0);
   const own = await runCommand(['backup', folder], copy);
   expect([own.code, own.errors]).toEqual([1, expect.stringContaining('another store')]);

@@ -72,7 +72,7 @@ describe.each([
     expect((await planbase('down', '--purge')).code).toBe(0);
     expect((await planbase('restore', 'backup')).code).toBe(0);
     const again = await start();
-    expect(again.output).toContain('was there already');
+    expect(again.output).toContain('was already there');
     expect(again).toMatchObject(isStarted);
 
     expect(await planbase('down', '--purge')).toMatchObject({

@@ -215,7 +215,7 @@ test('special characters of query languages have no effect', async () => {
 test('does not repeat long names in its errors', async () => {
   const members = Object.fromEntries(Array.from({ length: 1_000 }, (_, i) => [`x${i}`, 0]));
   expect(await readErrors({ aggs: { ['a'.repeat(100_000)]: members } })).toEqual([
-    { pointer: '', detail: 'has values below names that are too long' },
+    { pointer: '', detail: 'has errors under property names that are too long' },
   ]);
 });
 

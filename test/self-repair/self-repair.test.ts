@@ -104,7 +104,7 @@ test('a backup restores plans and their history into an empty store, and into no
     expect(await planbase.redis.store.redis.zscore(copy.key('plans'), plan.objectId)).not.toBeNull();
     const revision = await readDocument(copy.history, `${share.version}`, plan.objectId);
     expect(revision?.source).toMatchObject({ plan: plan.objectId, operation: 'create' });
-    expect(await restore()).toMatchObject({ code: 1, errors: expect.stringContaining('has data already') });
+    expect(await restore()).toMatchObject({ code: 1, errors: expect.stringContaining('already has data') });
   } finally {
     await send('DELETE', `/${copy.history}`);
   }

@@ -37,8 +37,8 @@ test('a process that makes no commits measures the clock again, too', async () =
 test.each([
   [4_999, []],
   [-4_999, []],
-  [6_000, ['The clock of Redis is 6 s ahead of']],
-  [-90_000, ['The clock of Redis is 90 s behind']],
+  [6_000, ['The Redis clock is 6 s ahead of']],
+  [-90_000, ['The Redis clock is 90 s behind']],
 ])('warns if the clock of Redis differs by more than 5 s: %d ms', (offsetMs, expected) => {
   const found = clockWarnings({ offsetMs, aheadMs: -1 }).map(({ text }) => text);
   expect(found).toEqual(expected.map((text) => expect.stringContaining(text)));

@@ -34,7 +34,7 @@ test('near the memory limit, rejects writes that need more memory', async () => 
   await create('q');
   expect(memoryWarnings(store.memory)).toEqual([]);
   await limitTo(0.95);
-  expect(memoryWarnings(store.memory)).toEqual([expect.stringMatching(/9\d % of maxmemory, so creates/)]);
+  expect(memoryWarnings(store.memory)).toEqual([expect.stringMatching(/9\d% of maxmemory, so creates/)]);
   const rejection = { code: 'unavailable', detail: expect.stringContaining('almost full'), retryAfterS: 30 };
   await expect(create('r')).rejects.toMatchObject(rejection);
   await expect(replace('p', 1_001)).rejects.toMatchObject(rejection);

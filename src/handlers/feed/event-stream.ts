@@ -105,7 +105,7 @@ export class EventStream {
       if (page !== undefined && page.kind !== 'changes') {
         const since = page.kind === 'lost' ? page.oldest : this.#position;
         const detail =
-          'The position is too old. Read all plans again by an export, then continue from its Change-Token.';
+          "The position is too old. Export all plans again, then continue from the export's Change-Token.";
         return this.#end('resync', detail, since);
       }
       if (page !== undefined) {
@@ -134,7 +134,7 @@ export class EventStream {
   #watchClient(): void {
     this.#slowTimer = setTimeout(() => {
       const hasUnread = this.#hasMore || this.#subscription.newest > this.#position;
-      if (hasUnread) this.#end('slow', 'The client reads too slowly. Reconnect.');
+      if (hasUnread) this.#end('slow', 'The client is reading too slowly. Reconnect.');
       else this.#watchClient();
     }, this.#deps.context.feedSlowMs);
   }

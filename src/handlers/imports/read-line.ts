@@ -31,10 +31,10 @@ export type LineDocument = Pick<PlanDocument, 'org' | 'objects' | 'body'> & {
 
 const jsonMessages: JsonMessages = {
   notUtf8:
-    'The line is not valid UTF-8 (RFC 8259 §8.1). A file in UTF-16, Latin-1 or Windows-1252 must be converted first.',
+    'The line is not valid UTF-8 (RFC 8259 §8.1). Convert a UTF-16, Latin-1, or Windows-1252 file to UTF-8 first.',
   invalid(fault) {
     const place = fault === undefined ? '' : `: at column ${fault.column}, ${fault.problem}`;
-    return `The line is not valid JSON (RFC 8259)${place}. A line is one whole plan: write it without line breaks.`;
+    return `The line is not valid JSON (RFC 8259)${place}. Write each plan on a single line.`;
   },
   ambiguous: ({ column, problem }) =>
     `The line is ambiguous: at column ${column}, ${problem}. Remove one of them.`,
@@ -78,7 +78,7 @@ function readDeletion(value: object & { readonly delete: unknown }): ReturnType<
   const errors = [
     ...checkRevision(revision),
     ...checkObjectId(plan).map(({ detail }) => ({ pointer: '/delete', detail })),
-    ...(Object.keys(others).length > 0 ? [{ pointer: '', detail: 'must have no other members' }] : []),
+    ...(Object.keys(others).length > 0 ? [{ pointer: '', detail: 'must have no other properties' }] : []),
   ];
   if (errors.length === 0) {
     // `checkObjectId` has accepted it.
@@ -86,7 +86,7 @@ function readDeletion(value: object & { readonly delete: unknown }): ReturnType<
   }
   const detail =
     'A line that deletes a plan has the form {"revision": 1511222400000000, "delete": "OBJECT-ID"}, with the revision ' +
-    'that you have seen.';
+    'that you last read.';
   return { refused: problem('invalid-body', { detail, errors }) };
 }
 
@@ -100,7 +100,7 @@ function checkRevision(revision: unknown): readonly Fault[] {
 
 function invalid(value: unknown, faults: readonly Fault[]): Refused {
   const detail = Array.isArray(value)
-    ? 'The line is a list. Write each plan on a line of its own.'
-    : 'Fix the places listed in `errors`.';
+    ? 'The line is a list. Write each plan on its own line.'
+    : 'Fix the problems listed in `errors`.';
   return problem('invalid-body', { detail, errors: [...faults, ...treeFaults(value)] });
 }

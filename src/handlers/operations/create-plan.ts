@@ -48,7 +48,7 @@ export const createPlan: Handlers<Context>['createPlan'] = async (request, conte
     case 'unchanged':
       return problem('already-exists', {
         detail:
-          'The stored plan is equal, so there is nothing left to do. If you have repeated a request, the first one succeeded.',
+          'The stored plan is identical, so there is nothing to do. If this is a retry, the first request succeeded.',
         headers: { etag: entityTag(outcome.revision) },
       });
     case 'already-exists':

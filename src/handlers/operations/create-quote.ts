@@ -19,7 +19,7 @@ export const createQuote: Handlers<Context>['createQuote'] = async (request, con
   const org = chooseOrg(context, principal, body.org);
   const errors = findQuoteFaults(body);
   if (errors.length > 0)
-    return problem('invalid-body', { detail: 'Fix the places listed in `errors`.', errors });
+    return problem('invalid-body', { detail: 'Fix the problems listed in `errors`.', errors });
   const guess = await locate(body);
   if (guess.kind !== 'found') return askForPlace(guess);
 

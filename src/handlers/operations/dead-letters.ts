@@ -34,7 +34,7 @@ function toSummary(letter: StoredDeadLetter): Summary {
 
 /** Why a dead letter cannot be redriven. */
 const unreadableLetter = 'The message is unreadable and names no plan, so it can only be dropped.';
-const noDeadLetter = 'There is no dead letter with this id; it may have been redriven or dropped.';
+const noDeadLetter = 'There is no dead letter with this ID. It may have been redriven or dropped.';
 
 /** `GET` and `HEAD /v1/dead-letters` */
 export const listDeadLetters: Handlers<Context>['listDeadLetters'] = async ({ query }, { store }) => {

@@ -113,7 +113,7 @@ async function readStart(store: Store, from: string | undefined): Promise<Export
   const position = decodeExportPosition('from', from);
   // The position is invalid if its change does not exist, or was lost when the store was rewound.
   if (Number(position.head) <= Number(newest)) return position;
-  throw new Failure('malformed-parameter', 'This position is unknown. Start again without `from`.');
+  throw new Failure('malformed-parameter', 'This position is unknown. Start over without `from`.');
 }
 
 /** If a turn of the event loop takes longer, the process is serving other requests. */

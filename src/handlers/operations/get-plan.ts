@@ -60,7 +60,8 @@ async function getPlanAsOf(atMs: number, request: Requests['getPlan'], context: 
     ? newest.committed
     : await findEarlier(context, caller, objectId, { before: newest?.committed, atMs }, signal);
   const found = await findRevision(context, caller, objectId, number);
-  if (!found?.body) return problem('not-found', { detail: 'There was no plan with this objectId then.' });
+  if (!found?.body)
+    return problem('not-found', { detail: 'There was no plan with this objectId at that time.' });
   const revision = String(found.revision);
   return answerWith({ body: found.body, revision, status: 'planbase; fwd=request' }, headers, context);
 }

@@ -20,8 +20,7 @@ export const importPlans: Handlers<Context>['importPlans'] = async (request, con
   const reservation = context.bodies.open(ownerOf(principal));
   if (!reservation.grow(inFlight.bytes + context.bodyBytes)) {
     slot.dispose();
-    const detail =
-      'Too many imports and request bodies are in flight. Wait until some are answered, then retry.';
+    const detail = 'Too many imports and request bodies are in flight. Wait for some to finish, then retry.';
     throw new Failure('unavailable', detail, { retryAfterS: 1 });
   }
   const incoming = new Body(body.getReader(), context.bodyBytes, context.streamIdleMs, context.closing);

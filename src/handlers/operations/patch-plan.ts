@@ -62,7 +62,7 @@ function patch(body: Body, present: StoredPlan, maxBytes: number, strict: boolea
 /** Returns the remedy if the patch was probably meant as one of another type. */
 function adviceOn(type: Body['type'], faults: readonly Fault[]): string {
   if (type === 'application/json' && faults.some(({ detail }) => detail.includes('not null')))
-    return ' To remove a value by null, send the patch as application/merge-patch+json.';
+    return ' To remove a value with null, send the patch as application/merge-patch+json.';
   if (type === 'application/merge-patch+json' && faults.some(({ pointer }) => /\/\d+\//.test(pointer)))
     return ' A merge patch replaces whole lists. To change an object in a list, send the patch as application/json.';
   return '';
@@ -75,7 +75,7 @@ function additions(before: string, result: JsonValue, faults: readonly Fault[]):
   const added: Fault[] = [];
   forEachPossibleNode(tree, result, (pointer, { objectId }) => {
     if (pointer !== '' && invalid.has(pointer) && typeof objectId === 'string' && !known.has(objectId))
-      added.push({ pointer, detail: 'is new, because the plan has no object with this objectId' });
+      added.push({ pointer, detail: 'is treated as new, because the plan has no object with this objectId' });
   });
   return added;
 }

@@ -42,7 +42,7 @@ export const startRebuild: Handlers<Context>['startRebuild'] = async ({ principa
   const { id, isNew } = await requestRebuild(store, mappingHash, principal.subject);
   const location = `/v1/index-rebuilds/${id}`;
   if (!isNew) {
-    const detail = `The rebuild ${id} is running. Wait until it ends, or abandon it: bun src/main.ts rebuild --abandon`;
+    const detail = `Rebuild ${id} is running. Wait for it to finish, or abandon it: bun src/main.ts rebuild --abandon`;
     return problem('rebuild-running', { detail, headers: { location } });
   }
   const rebuild = await readRebuild(store, id);
@@ -55,7 +55,7 @@ export const startRebuild: Handlers<Context>['startRebuild'] = async ({ principa
 export const getRebuild: Handlers<Context>['getRebuild'] = async ({ params }, { store }) => {
   const rebuild = await readRebuild(store, params.rebuildId);
   if (rebuild === undefined) {
-    return problem('not-found', { detail: 'There is no such rebuild; only the last hundred are kept.' });
+    return problem('not-found', { detail: 'There is no such rebuild. Only the last 100 are kept.' });
   }
   return { status: 200, headers: {}, body: describe(rebuild) };
 };

@@ -62,7 +62,10 @@ export const replacePlan: Handlers<Context>['replacePlan'] = async (request, con
     case 'foreign-org':
       return foreignOrg(principal, document.org);
     case 'org-changed':
-      return problem('invalid-body', { detail: 'A plan stays with its organisation.', errors: [orgChanged] });
+      return problem('invalid-body', {
+        detail: 'A plan cannot move to another organization.',
+        errors: [orgChanged],
+      });
     case 'object-owned':
       return objectOwned(outcome.clashes, document.body);
   }

@@ -24,7 +24,7 @@ export const searchPlans: Handlers<Context>['searchPlans'] = async (request, con
   const search = compileSearch(compilation, body, context.searchTimeoutMs, body.cursor === undefined);
   if (compilation.faults.length > 0) {
     return problem('invalid-body', {
-      detail: 'The search is invalid or exceeds a limit. Fix the places listed in `errors`.',
+      detail: 'The search is invalid or exceeds a limit. Fix the problems listed in `errors`.',
       errors: compilation.faults,
     });
   }

@@ -24,11 +24,11 @@ export const undoRevision: Handlers<Context>['undoRevision'] = async (request, c
     const toPlan = (plan: Json) =>
       toResult(plan, { plan: objectId, org: undone.org }, context.bodyBytes, strict);
     if (undone.operation === 'create')
-      return conflict('This revision has created the plan. To undo that, delete the plan.');
+      return conflict('This revision created the plan. To undo that, delete the plan.');
     if (before === undefined) return { refused: missing('The history has no plan before this revision.') };
     if (after === undefined) {
       // Only a create can follow a deletion.
-      if (present !== undefined) return conflict('The plan has been created again since this deletion.');
+      if (present !== undefined) return conflict('The plan has been re-created since this deletion.');
       return toPlan(JSON.parse(before));
     }
     if (present === undefined) return { refused: missing('The plan was deleted. Undo its deletion first.') };

@@ -182,7 +182,7 @@ function toMissing(to: Compilation, field: string, value: string | number | bool
   const day = type === 'date' ? toDay(String(value)) : Number.NaN;
   if (!Number.isNaN(day)) return new Date(day * 86_400_000).toISOString().slice(0, 10);
   const wanted = type === 'keyword' ? 'string' : type === 'boolean' ? type : 'number';
-  if (type === 'date' || typeof value !== wanted) to.fault(place, `must be a value that ${field} could have`);
+  if (type === 'date' || typeof value !== wanted) to.fault(place, `must be a valid value for ${field}`);
   else checkNumber(to, field, value, place);
   return value;
 }

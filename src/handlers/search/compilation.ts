@@ -46,7 +46,7 @@ export interface InnerHits {
 const shared = {
   clauses: 'clauses in a search',
   values: 'values in all terms and ids of a search',
-  characters: 'characters in all texts of a search',
+  characters: 'characters of text in a search',
   buckets: 'buckets in a search',
   aggregations: 'aggregations in a search',
 } as const;
@@ -119,7 +119,7 @@ export class Compilation {
 
   addInnerHits(at: string, inner: InnerHits): void {
     if (this.inner.has(inner.name))
-      this.fault(`${at}/name`, 'is already the name of other inner_hits; use a unique name');
+      this.fault(`${at}/name`, 'is already used by another inner_hits; use a unique name');
     this.inner.set(inner.name, inner);
   }
 }

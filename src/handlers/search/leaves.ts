@@ -83,7 +83,7 @@ export function compilePrefix(to: Compilation, clause: Schemas['PrefixClause'], 
   const [field, given] = onlyEntry(clause);
   const { value, options } = readValue(given, 'value');
   if (Buffer.byteLength(String(value)) > maxPrefixBytes)
-    to.fault(member(at, field), `must have at most ${maxPrefixBytes} bytes in UTF-8`);
+    to.fault(member(at, field), `must be at most ${maxPrefixBytes} bytes in UTF-8`);
   return { prefix: { [field]: { value: String(value), ...readBoost(options) } } };
 }
 

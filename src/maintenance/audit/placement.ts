@@ -24,7 +24,7 @@ export async function findMisplacedIndices({ store, search }: Engines, live: str
     const expected = indices.get(live)?.uuid === undefined ? [] : [live];
     if (!Bun.deepEquals(aliased, expected))
       found.push(
-        `The alias ${search.names.plans} is on ${aliased.join(', ') || 'no index'}, not on ${live}.`,
+        `The alias ${search.names.plans} points to ${aliased.join(', ') || 'no index'}, not to ${live}.`,
       );
     if (found.length === 0) return [];
   }

@@ -77,7 +77,7 @@ export async function backup(
     written = await write(engines, id, folder, counting(held, onProgress));
   });
   if (written === undefined)
-    throw new BackupError('Another backup of this store is running. Wait for its end.');
+    throw new BackupError('Another backup of this store is running. Wait for it to finish.');
   return written;
 }
 
@@ -147,7 +147,7 @@ export async function* readStore(store: Store, first: First): AsyncGenerator<rea
     const page = await readChanges(store, reached);
     if ('oldest' in page) {
       throw new BackupError(
-        'Changes left the stream before they were read. Try again while there are fewer writes.',
+        'Changes were trimmed from the stream before they were read. Try again when there are fewer writes.',
       );
     }
     ({ reached } = page);
@@ -199,7 +199,7 @@ async function extendHistory(
       yield documents.map(({ source }) => source);
     }
     // A page is skipped if its answer was lost and the client has asked again.
-    if (missing) throw new BackupError('Elasticsearch has not returned all revisions. Try again.');
+    if (missing) throw new BackupError('Elasticsearch did not return all revisions. Try again.');
   };
   return [...kept, await writeRecords(folder, `history-${upTo}.jsonl.gz`, counted(revisions()))];
 }

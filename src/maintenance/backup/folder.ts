@@ -91,7 +91,7 @@ export async function writeManifest(folder: string, content: Omit<Manifest, 'for
   const manifest = { format: backupFormat, ...content };
   for (const file of manifest.files) {
     if (!(await isPresent(folder, file)))
-      throw new BackupError(`${file.name} was removed meanwhile. Try again.`);
+      throw new BackupError(`${file.name} was removed in the meantime. Try again.`);
   }
   const path = join(folder, manifestName);
   await writeFile(

@@ -66,7 +66,7 @@ async function untilComplete(store: Store, signal: AbortSignal): Promise<void> {
     if (historyUuid !== undefined && !restores && wanted === 0) return;
     if (performance.now() >= endsMs) {
       throw new BackupError(
-        'The history does not have all changes yet. Start the processes of Planbase, and try again when history.pending in GET /v1/pipeline is 0.',
+        'The history does not have all changes yet. Start Planbase, and try again when history.pending in GET /v1/pipeline is 0.',
       );
     }
     await delay(pollMs, signal);
@@ -103,7 +103,7 @@ export async function writeBack(
   if (outcome.outcome === 'committed' || outcome.outcome === 'unchanged') return outcome;
   if (outcome.outcome === 'object-owned') {
     const ids = outcome.clashes.map(({ objectId, owner }) => (owner ? `${objectId} (${owner})` : objectId));
-    return { reason: `other plans have its objects: ${ids.join(', ')}` };
+    return { reason: `other plans use its objectIds: ${ids.join(', ')}` };
   }
   return { reason: outcome.outcome };
 }

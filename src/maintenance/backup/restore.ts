@@ -52,12 +52,12 @@ export async function restore({ store, search }: Engines, source: Source): Promi
   const state = await beginRestore(store, manifest.at, { ...manifest, id });
   if (state === 'data') {
     throw new BackupError(
-      `This store has data already, and a restore would replace it. Use an empty Redis, or another NAME_PREFIX than ${scope}.`,
+      `This store already has data, and a restore would replace it. Use an empty Redis, or a NAME_PREFIX other than ${scope}.`,
     );
   }
   if (state === 'other') {
     throw new BackupError(
-      `Another backup was restored into this store in part. Restore that one again, or delete the keys {${scope}}:* in Redis.`,
+      `Another backup was partially restored into this store. Restore that one again, or delete the keys {${scope}}:* in Redis.`,
     );
   }
   for (const index of unused) await mapSearchErrors(search.indices.delete({ index }));
@@ -102,7 +102,7 @@ async function findUnused(search: Search, id: string): Promise<readonly string[]
     const { count } = await mapSearchErrors(search.count({ index }));
     if (count === 0) continue;
     throw new BackupError(
-      `The index ${index} in Elasticsearch belongs to another store. Correct ELASTICSEARCH_URLS, or use another NAME_PREFIX than ${search.names.scope}.`,
+      `The index ${index} in Elasticsearch belongs to another store. Correct ELASTICSEARCH_URLS, or use a NAME_PREFIX other than ${search.names.scope}.`,
     );
   }
   return foreign;
@@ -143,14 +143,14 @@ async function create(search: Search, steps: readonly BulkStep[]): Promise<void>
       const results = await sendBulk({ search }, [encodeSteps(steps)]);
       for (const each of results) {
         if (each.result === 'rejected')
-          throw new BackupError(`The history rejects a revision: ${each.reason}`);
+          throw new BackupError(`The history rejected a revision: ${each.reason}`);
         if (each.result === 'unfinished') throw each.error;
       }
       return;
     } catch (error) {
       if (error instanceof BackupError) throw error;
       if (failures === maxFailures) {
-        const detail = 'Elasticsearch does not take the history. Run the same command again later.';
+        const detail = 'Elasticsearch is not accepting the history. Run the same command again later.';
         throw new Failure('unavailable', detail, { reason: toReason(error), cause: error });
       }
       await Bun.sleep(backoffMs(failures));

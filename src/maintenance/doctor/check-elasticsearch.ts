@@ -16,7 +16,7 @@ export async function checkElasticsearch(search: Search, url: string): Promise<(
   const { version } = await search.info();
   if (!isAtLeast(version.number, minVersion)) {
     const problem = `Elasticsearch is ${version.number}, which Planbase does not support.`;
-    return [{ part, problem, fix: 'Install Elasticsearch 7.17, 8 or 9.' }];
+    return [{ part, problem, fix: 'Install Elasticsearch 7.17, 8, or 9.' }];
   }
   const { names } = search;
   const [settings, indices] = await Promise.all([
@@ -55,7 +55,7 @@ async function checkCopies(search: Search, indices: Indices, put: Put): Promise<
   const { number_of_data_nodes: nodes } = await search.cluster.health();
   if (nodes === 1) {
     const note =
-      'There is one node, so a broken disk loses the history. If you have started more, they have not joined.';
+      'There is one node, so a disk failure loses the history. If you started more, they have not joined the cluster.';
     return [{ part, note }];
   }
   return Object.entries(indices).flatMap(([index, { settings }]) => {
@@ -65,7 +65,7 @@ async function checkCopies(search: Search, indices: Indices, put: Put): Promise<
       index === search.names.history
         ? 'Revisions exist nowhere else'
         : 'Searches fail while a node with its only copy is down';
-    const problem = `${index} should have ${copies} copies, but there are only ${nodes} nodes for data. ${loss}.`;
+    const problem = `${index} should have ${copies} copies, but there are only ${nodes} data nodes. ${loss}.`;
     const fewer = { index: { number_of_replicas: nodes - 1 } };
     return [{ part, problem, fix: `Start more nodes, or accept this: ${put(`${index}/_settings`, fewer)}` }];
   });
@@ -75,14 +75,14 @@ async function checkCopies(search: Search, indices: Indices, put: Put): Promise<
 function findBlocks(settings: Settings, indices: Indices, put: Put): Finding[] {
   const findings: Finding[] = [];
   const add = (what: string, block: string, path: string, body: object) => {
-    const problem = `${what} no writes (${block}), so new ones do not become searchable.`;
-    const fix = `If a disk is full, free space there. If the block remains: ${put(path, body)}`;
+    const problem = `${what} is blocking writes (${block}), so new writes do not become searchable.`;
+    const fix = `If a disk is full, free up space. If the block remains: ${put(path, body)}`;
     findings.push({ part, problem, fix });
   };
   for (const name of ['read_only', 'read_only_allow_delete']) {
     const block = `cluster.blocks.${name}`;
     if (settings(block) === 'true')
-      add('Elasticsearch takes', block, '_cluster/settings', {
+      add('Elasticsearch', block, '_cluster/settings', {
         persistent: { [block]: null },
         transient: { [block]: null },
       });
@@ -92,7 +92,7 @@ function findBlocks(settings: Settings, indices: Indices, put: Put): Finding[] {
       const block = `index.blocks.${name}`;
       // The other ones refuse reads or changes of settings.
       if (String(value) === 'true' && /^(read_only|write)/.test(name))
-        add(`${index} takes`, block, `${index}/_settings`, { [block]: null });
+        add(index, block, `${index}/_settings`, { [block]: null });
     }
   }
   return findings;
@@ -103,8 +103,8 @@ const disk = 'cluster.routing.allocation.disk';
 async function checkDisks(search: Search, settings: Settings): Promise<Finding[]> {
   const watched = `${disk}.threshold_enabled`;
   if (settings(watched) === 'false') {
-    const problem = 'Elasticsearch does not watch its disks, so a full one may damage indices.';
-    return [{ part, problem, fix: `elasticsearch.yml of each node: ${watched}: true` }];
+    const problem = 'Elasticsearch does not monitor disk space, so a full disk may damage indices.';
+    return [{ part, problem, fix: `In elasticsearch.yml on each node: ${watched}: true` }];
   }
   const { nodes } = await search.nodes.stats({ metric: 'fs' });
   return Object.values(nodes).flatMap(({ name, fs }) => {
@@ -118,8 +118,8 @@ async function checkDisks(search: Search, settings: Settings): Promise<Finding[]
     const toGb = (bytes: number) => `${(bytes / 2 ** 30).toFixed(1)} GB`;
     const [low, flood] = [minFree('low'), minFree('flood_stage')];
     if (total === 0 || free >= low) return [];
-    const problem = `The disk of ${name} has ${toGb(free)} left. Below ${toGb(low)} it gets no more copies, and below ${toGb(flood)} its indices become read-only.`;
-    return [{ part, problem, fix: 'Free space there, or add a node.' }];
+    const problem = `The disk on ${name} has ${toGb(free)} left. Below ${toGb(low)} it gets no more shards, and below ${toGb(flood)} its indices become read-only.`;
+    return [{ part, problem, fix: 'Free up disk space, or add a node.' }];
   });
 }
 
@@ -148,7 +148,7 @@ async function checkAutomaticIndices(search: Search, settings: Settings, put: Pu
   const name = 'action.auto_create_index';
   if (settings(name) === 'false' || (await search.indices.existsIndexTemplate({ name: scope }))) return [];
   const problem =
-    'A write to a deleted index may create it again without its mapping, because there is no index template that forbids it.';
+    'A write to a deleted index may re-create it without its mapping, because no index template prevents that.';
   const value = { persistent: { [name]: `-${scope}-*,+*` } };
   return [{ part, problem, fix: put('_cluster/settings', value) }];
 }

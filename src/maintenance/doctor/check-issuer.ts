@@ -4,7 +4,7 @@ import { toReason } from '../../lib/error-reason.ts';
 import type { Finding, Note } from './finding.ts';
 
 const part = 'issuer';
-const signIn = 'docs/sign-in.md has the settings for this issuer.';
+const signIn = "See docs/sign-in.md for this identity provider's settings.";
 
 /** Checks that the API can find the keys of an issuer. */
 export async function checkIssuer(issuer: string): Promise<Finding[]> {
@@ -15,7 +15,7 @@ export async function checkIssuer(issuer: string): Promise<Finding[]> {
     if (keys.length > 0) return [];
     return [{ part, problem: `${issuer} publishes no keys, so every token is rejected.`, fix: signIn }];
   } catch (error) {
-    const problem = `The keys of ${issuer} cannot be read (${toReason(error)}), so requests are answered 503.`;
+    const problem = `The keys of ${issuer} cannot be read (${toReason(error)}), so requests fail with 503.`;
     const fix = `Set AUTH_ISSUER to the exact \`issuer\` of: curl ${issuer.replace(/\/$/, '')}/.well-known/openid-configuration`;
     return [{ part, problem, fix }];
   }
@@ -32,14 +32,18 @@ export async function checkToken(authenticate: Authenticate, token: string): Pro
     findings.push({
       part,
       problem: found.orgFault,
-      fix: `Set AUTH_ORG_CLAIM to the claim with the organisation. ${signIn}`,
+      fix: `Set AUTH_ORG_CLAIM to the claim that holds the organization. ${signIn}`,
     });
   }
   if (scopes.length === 0) {
-    const problem = 'The token has no scope of Planbase, so it may not do anything.';
-    findings.push({ part, problem, fix: `Let the issuer grant plans:read or plans:write. ${signIn}` });
+    const problem = 'The token has no Planbase scope, so it cannot do anything.';
+    findings.push({
+      part,
+      problem,
+      fix: `Configure the identity provider to grant plans:read or plans:write. ${signIn}`,
+    });
   }
   if (findings.length > 0) return findings;
-  const orgs = seesAll ? 'all organisations' : `the organisation ${found.org}`;
+  const orgs = seesAll ? 'all organizations' : `the organization ${found.org}`;
   return [{ part, note: `The token is accepted, with ${scopes.join(' and ')} for the plans of ${orgs}.` }];
 }

@@ -51,18 +51,15 @@ export async function checkQueues(
   for (const { name, mem_alarm, disk_free_alarm } of nodes) {
     if (!mem_alarm && !disk_free_alarm) continue;
     const problem = `${name} has a memory or disk alarm, so new writes do not become searchable.`;
-    add(problem, 'Free memory or disk space there.');
+    add(problem, 'Free up memory or disk space on that node.');
   }
   const copies = Math.min(nodes.length, maxCopies);
   for (const { name, type, members = [] } of queues) {
     if (type !== 'quorum') {
-      const problem = `${name} is no quorum queue, so a crash of the broker loses its messages.`;
-      add(
-        problem,
-        `rabbitmqctl delete_queue ${name}    # Planbase declares it again, and repeats its messages`,
-      );
+      const problem = `${name} is not a quorum queue, so a broker crash loses its messages.`;
+      add(problem, `rabbitmqctl delete_queue ${name}    # Planbase re-creates it and resends its messages`);
     } else if (members.length < copies) {
-      const problem = `${name} has ${members.length} of ${copies} copies, so it stops while a single node is down.`;
+      const problem = `${name} has ${members.length} of ${copies} copies, so it stops if a single node goes down.`;
       const missing = nodes.find((node) => !members.includes(node.name))?.name;
       add(problem, `rabbitmq-queues add_member ${name} ${missing}`);
     }
@@ -73,6 +70,6 @@ export async function checkQueues(
 async function get(managementUrl: string, what: string): Promise<unknown> {
   const url = new URL(`/api/${what}`, managementUrl);
   const response = await fetch(url, { signal: AbortSignal.timeout(answerMs) });
-  if (!response.ok) throw new Error(`the management API answers ${response.status}`);
+  if (!response.ok) throw new Error(`the management API returned ${response.status}`);
   return response.json();
 }

@@ -25,7 +25,7 @@ export async function checkRedis(store: Store, url: string): Promise<Finding[]> 
 
   const version = await readInfo(store, 'server', 'redis_version');
   if (!isAtLeast(version, minVersion))
-    add(`Redis is ${version}, which lacks functions.`, 'Install Redis 7.0 or newer.');
+    add(`Redis is ${version}, which does not support Redis Functions.`, 'Install Redis 7.0 or newer.');
   const durability = await checkDurability(store);
   const refused = describeRefusal(durability);
   const machineBytes = Number(await readInfo(store, 'memory', 'total_system_memory'));

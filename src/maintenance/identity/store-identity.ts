@@ -22,11 +22,11 @@ export function requireOwn(store: Store, indices: Indices, id: string | undefine
   const { scope, state } = store.names;
   const which =
     id === undefined
-      ? `This Redis is empty, but Elasticsearch has the index ${index} of the store ${owner}.`
-      : `This Redis has the store ${id}, but Elasticsearch has the index ${index} of the store ${owner}.`;
+      ? `This Redis is empty, but Elasticsearch has the index ${index} from the store ${owner}.`
+      : `This Redis has the store ${id}, but Elasticsearch has the index ${index} from the store ${owner}.`;
   const loss =
     id === undefined
-      ? ` If the data of Redis is lost for good, run: redis-cli HSETNX '${state}' store ${owner}`
+      ? ` If the Redis data is permanently lost, run: redis-cli HSETNX '${state}' store ${owner}`
       : '';
   throw new ForeignStoreError(
     `${which} Correct REDIS_URL or ELASTICSEARCH_URLS, or use a NAME_PREFIX other than ${scope}.${loss}`,

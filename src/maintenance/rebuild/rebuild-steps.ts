@@ -24,7 +24,8 @@ export interface RunStepsDeps extends Engines, Pick<Config, 'indexShards'> {
 }
 
 /** Why a rebuild fails, and begins again: until it is complete, its index has no copies. */
-const lostNode = 'a node of Elasticsearch with a part of the new index was lost; another rebuild begins';
+const lostNode =
+  'an Elasticsearch node that held part of the new index was lost; another rebuild is starting';
 
 /** Whether this version may continue the rebuild. Any version can roll it back, which needs no mapping. */
 export function isOwn(rebuild: Rebuild): boolean {

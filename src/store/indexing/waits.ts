@@ -86,7 +86,7 @@ export class Waits {
     if (!all && org === undefined) return;
     const isDone = (oldest: number) => oldest > Number(token);
     if (isDone(await this.#projections.until(scope, isDone, maxWaitMs, [connection]))) return;
-    const detail = 'A recent write that the answer must include is not visible yet. Retry.';
+    const detail = 'A recent write that the response must include is not visible yet. Retry.';
     throw new Failure('unavailable', detail, { retryAfterS: 1 });
   }
 
