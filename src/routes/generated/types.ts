@@ -1310,6 +1310,8 @@ export interface components {
                 from: string;
                 /** @description Absent if the plan has no successor. */
                 to?: string;
+                /** @description The successor for members who have become too old for `to`, such as a catastrophic plan. */
+                ageOffTo?: string;
                 /** @description The `ReasonForCrosswalk` code from the CMS Plan ID Crosswalk. */
                 reason?: number;
                 /** @description Omit for all counties in the state. */
@@ -1320,7 +1322,7 @@ export interface components {
         };
         /** @description A household and where it lives. Send `county`, `zipCode` or both. */
         QuoteRequest: {
-            /** @description Defaults to the year of `effectiveDate`, or else to the newest year with plans in the county. */
+            /** @description Defaults to the year of `effectiveDate`, or the year after that of `currentPlan`, or else the newest year in which the county has this kind of plan. Real plans outrank fictional ones. */
             planYear?: number;
             /** @description The first day of coverage. Without it, each plan's earliest rates for the year apply. */
             effectiveDate?: components["schemas"]["Day"];
@@ -1340,6 +1342,13 @@ export interface components {
             benchmark?: components["schemas"]["MonthlyPrice"];
             /** @description The monthly tax credit, if you know it. Add `income` to get cost-sharing reductions, too. */
             credit?: components["schemas"]["MonthlyPrice"];
+            /** @description The household's plan in the year before `planYear`, which adds `renewal`. Without its variant, as in `example.com:99901TX0010003:2026`, it means the variant that the household qualified for. */
+            currentPlan?: components["schemas"]["ObjectId"];
+            /**
+             * Format: double
+             * @description The income in the year of `currentPlan`. Defaults to `income`, which it requires.
+             */
+            previousIncome?: number;
             /** @description Whether the household has a hardship or affordability exemption. If so, the quote includes catastrophic plans even if someone is 30 or older. */
             hasCatastrophicExemption?: boolean;
             /**
@@ -1384,7 +1393,7 @@ export interface components {
             /** @description Maximum number of items to return. Defaults to 20. */
             limit?: number;
             /** @description `careYears` also adds `defaultPrices`. */
-            include?: ("facets" | "careYears")[];
+            include?: ("facets" | "careYears" | "previousPlans")[];
         };
         QuotePerson: {
             /** @description Age on the first day of coverage. */
@@ -1495,8 +1504,48 @@ export interface components {
                 name: string;
                 price: components["schemas"]["Dollars"];
             }[];
+            renewal?: components["schemas"]["Renewal"];
+            /** @description The county's plans of this kind in the year before, each once. */
+            previousPlans?: {
+                /** @description Without a variant. Send it as `currentPlan`. */
+                objectId: string;
+                planName?: string;
+                issuer?: string;
+                metalLevel?: string;
+            }[];
             assumptions: components["schemas"]["Note"][];
             disclaimer: string;
+        };
+        /** @description The plan that follows `currentPlan` at this address, with both years' monthly premiums. Filters do not apply. An unknown amount is absent, never 0. */
+        Renewal: {
+            /**
+             * @description The first four name a successor. `ended`: the crosswalk says that there is none. `not-stored`: none is stored, which does not mean that the plan ends. `not-offered`: this household cannot buy it. `ambiguous`: the crosswalk lists several.
+             * @enum {string}
+             */
+            status: "same-plan" | "other-plan" | "other-insurer" | "unknown-premium" | "ended" | "not-stored" | "not-offered" | "needs-zip-code" | "ambiguous";
+            /** @description The result, in words for the shopper. */
+            detail: string;
+            /** @description The successor, in the variant that this household gets. An off-exchange plan renews off-exchange. */
+            objectId?: string;
+            planName?: string;
+            issuer?: string;
+            premium?: components["schemas"]["Dollars"];
+            credit?: components["schemas"]["Dollars"];
+            netPremium?: components["schemas"]["Dollars"];
+            /** @description The current plan, with everyone a year younger, and with that year's rates, benchmark and tax rules. */
+            previous: {
+                /** Format: int32 */
+                planYear: number;
+                objectId: string;
+                planName?: string;
+                issuer?: string;
+                premium?: components["schemas"]["Dollars"];
+                credit?: components["schemas"]["Dollars"];
+                netPremium?: components["schemas"]["Dollars"];
+                subsidy?: components["schemas"]["Subsidy"];
+            };
+            /** @description What was assumed, and why an amount is absent. */
+            notes: components["schemas"]["Note"][];
         };
         /** @description The premium tax credit, a federal subsidy that lowers the monthly premium. Only for individual medical plans, and only if the request has `income` or `credit`. */
         Subsidy: {
