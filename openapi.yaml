@@ -442,6 +442,9 @@ paths:
                   filter: { metalLevel: [Silver, Gold] }
                   services: [primary-care, mental-health-outpatient]
                   sort: yearlyCost
+              renewal:
+                summary: What a 2026 plan becomes in 2027
+                value: { zipCode: '77004', income: 45000, people: [{ age: 52 }], currentPlan: 'example.com:98103TX0010009-01:2026' }
       responses:
         '200':
           description: The quote.
@@ -2671,6 +2674,7 @@ components:
             properties:
               from: { type: string, minLength: 1, maxLength: 64 }
               to: { type: string, minLength: 1, maxLength: 64, description: Absent if the plan has no successor. }
+              ageOffTo: { type: string, minLength: 1, maxLength: 64, description: 'The successor for members who have become too old for `to`, such as a catastrophic plan.' }
               reason: { type: integer, minimum: 0, maximum: 99, description: The `ReasonForCrosswalk` code from the CMS Plan ID Crosswalk. }
               counties: { type: array, minItems: 1, maxItems: 400, items: { $ref: '#/components/schemas/County' }, description: Omit for all counties in the state. }
               zipCodes: { type: array, minItems: 1, maxItems: 1000, items: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits }, description: Omit for entire counties. }
@@ -2680,7 +2684,7 @@ components:
       additionalProperties: false
       required: [people]
       properties:
-        planYear: { type: integer, minimum: 1900, maximum: 2999, description: 'Defaults to the year of `effectiveDate`, or else to the newest year with plans in the county.' }
+        planYear: { type: integer, minimum: 1900, maximum: 2999, description: 'Defaults to the year of `effectiveDate`, or the year after that of `currentPlan`, or else the newest year in which the county has this kind of plan. Real plans outrank fictional ones.' }
         effectiveDate: { $ref: '#/components/schemas/Day', description: 'The first day of coverage. Without it, each plan''s earliest rates for the year apply.' }
         county: { $ref: '#/components/schemas/County' }
         zipCode: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits }
@@ -2690,6 +2694,8 @@ components:
         people: { type: array, minItems: 1, maxItems: 20, items: { $ref: '#/components/schemas/QuotePerson' } }
         benchmark: { $ref: '#/components/schemas/MonthlyPrice', description: 'The monthly benchmark premium, if you know it. Requires `income`.' }
         credit: { $ref: '#/components/schemas/MonthlyPrice', description: 'The monthly tax credit, if you know it. Add `income` to get cost-sharing reductions, too.' }
+        currentPlan: { $ref: '#/components/schemas/ObjectId', description: 'The household''s plan in the year before `planYear`, which adds `renewal`. Without its variant, as in `example.com:99901TX0010003:2026`, it means the variant that the household qualified for.' }
+        previousIncome: { type: number, format: double, minimum: 0, maximum: 100000000, description: 'The income in the year of `currentPlan`. Defaults to `income`, which it requires.' }
         hasCatastrophicExemption: { type: boolean, description: 'Whether the household has a hardship or affordability exemption. If so, the quote includes catastrophic plans even if someone is 30 or older.' }
         coverage: { type: string, enum: [medical, dental], description: Defaults to `medical`. }
         market: { type: string, enum: [individual, small-group], description: Defaults to `individual`. }
@@ -2716,7 +2722,7 @@ components:
           description: Lowest first, with unknown amounts last. Defaults to `netPremium`.
         offset: { type: integer, minimum: 0, maximum: 100000, description: How many items to skip. }
         limit: { type: integer, minimum: 0, maximum: 200, description: Maximum number of items to return. Defaults to 20. }
-        include: { type: array, maxItems: 2, items: { type: string, enum: [facets, careYears] }, description: '`careYears` also adds `defaultPrices`.' }
+        include: { type: array, maxItems: 3, items: { type: string, enum: [facets, careYears, previousPlans] }, description: '`careYears` also adds `defaultPrices`.' }
     QuotePerson:
       type: object
       additionalProperties: false
@@ -2833,8 +2839,55 @@ components:
               service: { type: string }
               name: { type: string }
               price: { $ref: '#/components/schemas/Dollars' }
+        renewal: { $ref: '#/components/schemas/Renewal' }
+        previousPlans:
+          type: array
+          description: The county's plans of this kind in the year before, each once.
+          items:
+            type: object
+            additionalProperties: false
+            required: [objectId]
+            properties:
+              objectId: { type: string, description: Without a variant. Send it as `currentPlan`. }
+              planName: { type: string }
+              issuer: { type: string }
+              metalLevel: { type: string }
         assumptions: { type: array, items: { $ref: '#/components/schemas/Note' } }
         disclaimer: { type: string }
+    Renewal:
+      type: object
+      description: The plan that follows `currentPlan` at this address, with both years' monthly premiums. Filters do not apply. An unknown amount is absent, never 0.
+      additionalProperties: false
+      required: [status, detail, previous, notes]
+      properties:
+        status:
+          type: string
+          enum: [same-plan, other-plan, other-insurer, unknown-premium, ended, not-stored, not-offered, needs-zip-code, ambiguous]
+          description: >-
+            The first four name a successor. `ended`: the crosswalk says that there is none. `not-stored`: none is stored, which does
+            not mean that the plan ends. `not-offered`: this household cannot buy it. `ambiguous`: the crosswalk lists several.
+        detail: { type: string, description: 'The result, in words for the shopper.' }
+        objectId: { type: string, description: 'The successor, in the variant that this household gets. An off-exchange plan renews off-exchange.' }
+        planName: { type: string }
+        issuer: { type: string }
+        premium: { $ref: '#/components/schemas/Dollars' }
+        credit: { $ref: '#/components/schemas/Dollars' }
+        netPremium: { $ref: '#/components/schemas/Dollars' }
+        previous:
+          type: object
+          description: The current plan, with everyone a year younger, and with that year's rates, benchmark and tax rules.
+          additionalProperties: false
+          required: [planYear, objectId]
+          properties:
+            planYear: { type: integer, format: int32 }
+            objectId: { type: string }
+            planName: { type: string }
+            issuer: { type: string }
+            premium: { $ref: '#/components/schemas/Dollars' }
+            credit: { $ref: '#/components/schemas/Dollars' }
+            netPremium: { $ref: '#/components/schemas/Dollars' }
+            subsidy: { $ref: '#/components/schemas/Subsidy' }
+        notes: { type: array, items: { $ref: '#/components/schemas/Note' }, description: 'What was assumed, and why an amount is absent.' }
     Subsidy:
       type: object
       description: >-

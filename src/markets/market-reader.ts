@@ -1,3 +1,4 @@
+import type { Crosswalk } from '../plan/crosswalk.ts';
 import type { Market } from '../plan/market.ts';
 import type { RateCard } from '../plan/rate-card.ts';
 import type { MarketName } from '../store/markets.ts';
@@ -5,6 +6,7 @@ import { CountyCards } from './county-cards.ts';
 import { CountyYears } from './county-years.ts';
 import type { Entry } from './entry.ts';
 import { type Holding, stillLoading } from './holding.ts';
+import { StateCrosswalk } from './state-crosswalk.ts';
 import { StateDeclaration } from './state-declaration.ts';
 
 /** The first load after a large import reads every plan that is not indexed yet. It goes on after this time. */
@@ -43,6 +45,12 @@ export class MarketReader {
   /** Returns the declared counties of a ZIP code. */
   async countiesOf(name: MarketName, zipCode: string): Promise<readonly string[] | undefined> {
     return (await this.#declaration(name)).countiesOf(zipCode);
+  }
+
+  /** Returns the successors, in `name.planYear`, of the plans of the year before. */
+  async crosswalk(name: MarketName): Promise<Crosswalk> {
+    const key = `crosswalk ${name.state} ${name.planYear} ${this.#deps.declarations}`;
+    return (await this.#get(key, () => new StateCrosswalk(name))).rows;
   }
 
   /** A new declaration changes the key, and the former entry ages out. */

@@ -32,7 +32,7 @@ export type FamilyTier = (typeof familyTiers)[number];
 /** Younger people are rated as children (45 CFR 147.102(c)) and can buy child-only plans (45 CFR 147.150(c)). */
 export const adultAge = 21;
 /** Children can stay on a parent's plan until they turn 26 (45 CFR 147.120). */
-const independentAge = 26;
+export const independentAge = 26;
 /** By age, only the oldest children pay (45 CFR 147.102(c)(1)). */
 const maxPayingChildren = 3;
 /** Tiers exist for none, one, two, and three or more children. */

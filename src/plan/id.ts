@@ -52,6 +52,14 @@ export function splitVariant(hiosPlanId: string): {
     : { standardId: hiosPlanId, variant: undefined };
 }
 
+/** Returns the `objectId` of an imported plan without the variant, which all its variants share. */
+export function withoutVariant(objectId: string): string {
+  const parts = parseObjectId(objectId);
+  return parts === undefined
+    ? objectId
+    : toObjectId(parts.org, splitVariant(parts.id).standardId, parts.planYear);
+}
+
 /** Returns the variant of a stored plan; undefined if it states none, like a plan from a simple table. */
 export function findVariant({ attributes = {} }: Pick<Plan, 'attributes'>): Variant | undefined {
   const { variant, hiosPlanId = '' } = attributes;

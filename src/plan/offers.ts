@@ -15,6 +15,8 @@ export interface Offer {
   readonly premium: number;
   /** The part of the household's credit that this plan gets. */
   readonly credit: number;
+  /** False off the exchange, and for a catastrophic plan. */
+  readonly canGetCredit: boolean;
   /** The variant that the household should get, if it is not stored and the offer shows the standard one. */
   readonly missingVariant: Variant | undefined;
   /** Whether the plan could get a credit, but does not state the share of its premium that a credit may pay. */
@@ -55,13 +57,15 @@ export function findOffers(
       continue;
     }
     // A credit pays only for essential health benefits, and never for a tobacco surcharge (26 CFR 1.36B-3(d), (j)).
-    const getsCredit = amount > 0 && isOnExchange && metal !== 'catastrophic';
+    const canGetCredit = isOnExchange && metal !== 'catastrophic';
+    const getsCredit = amount > 0 && canGetCredit;
     const base = nonSmokers === undefined ? premium : priceCard(card, place, nonSmokers);
     const share = plan.ehbShare ?? (credit?.given === undefined ? 0 : 1);
     offers.push({
       plan,
       premium,
       credit: getsCredit && typeof base === 'number' ? Math.min(amount, takeShare(base, share), premium) : 0,
+      canGetCredit,
       missingVariant: isWanted ? undefined : wanted,
       lacksEhbShare: getsCredit && plan.ehbShare === undefined,
     });

@@ -13,6 +13,10 @@ export function findQuoteFaults(request: QuoteRequest): { pointer: string; detai
     add('/householdSize', 'must be at least the number of people; quote separate tax households separately');
   }
   if (benchmark !== undefined && income === undefined) add('/income', 'is required together with benchmark');
+  if (request.previousIncome !== undefined) {
+    if (income === undefined) add('/income', 'is required together with previousIncome');
+    if (request.currentPlan === undefined) add('/currentPlan', 'is required together with previousIncome');
+  }
   if (benchmark !== undefined && credit !== undefined)
     add('/credit', 'cannot be combined with benchmark; send only one');
   if (planYear !== undefined && effectiveDate !== undefined && !effectiveDate.startsWith(`${planYear}-`)) {

@@ -75,7 +75,7 @@ const toParts = ({ deductible, copay, coinsurance, notCovered }: CareCost) => ({
   notCovered: fromCents(notCovered),
 });
 
-function listNotes(
+export function listNotes(
   { missingVariant, lacksEhbShare, credit }: Offer,
   unknownService: string | undefined,
 ): Note[] | undefined {

@@ -1,6 +1,6 @@
 /** Filters, counts and sorts the offers of a quote. */
 import { findHouseholdLimit, priceCare } from './care-cost.ts';
-import { parseObjectId, splitVariant, toObjectId } from './id.ts';
+import { withoutVariant } from './id.ts';
 import { toMetal } from './kind.ts';
 import { toCents } from './money.ts';
 import type { Offer } from './offers.ts';
@@ -51,13 +51,6 @@ export function toConditions(filter: Filter, householdSize: number): Conditions 
       conditions.set(name, ({ plan }) => (plan[name] ?? false) === filter[name]);
   }
   return conditions;
-}
-
-function withoutVariant(objectId: string): string {
-  const parts = parseObjectId(objectId);
-  return parts === undefined
-    ? objectId
-    : toObjectId(parts.org, splitVariant(parts.id).standardId, parts.planYear);
 }
 
 export function filterOffers(

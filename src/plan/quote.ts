@@ -2,13 +2,15 @@
 import { type Assistance, findAssistance } from './assistance.ts';
 import { careYears, defaultPrices, findDefaultPrice, listUses } from './care-years.ts';
 import { noteFictional, withoutMixing } from './fictional.ts';
+import { independentAge } from './household.ts';
 import { law as currentLaw, type Law, statesWithOwnSubsidies } from './law.ts';
 import { type Market, oncePerMarket } from './market.ts';
 import { findOffers } from './offers.ts';
-import { coversPartOf } from './premium.ts';
+import { coversPartOf, type Place } from './premium.ts';
 import { toItem } from './quote-item.ts';
 import { countFacets, filterOffers, sortOffers, toConditions } from './quote-list.ts';
 import { toSubsidy } from './quote-subsidy.ts';
+import type { PlanCard } from './rate-card.ts';
 import type { Note, Quote, QuoteRequest } from './types.ts';
 
 /** The county of the market. */
@@ -35,9 +37,7 @@ export function quote(
   const market = withoutMixing(stored);
   const { zipCode, people, filter = {}, include = [], offset = 0, limit = defaultLimit } = request;
   const place = { county: market.county, zipCode, day: request.effectiveDate };
-  const assistance: Assistance = isSubsidized(request)
-    ? findAssistance(request, market, place, county.state, law)
-    : { programs: [], enrollees: people, silverVariant: '01', credit: undefined };
+  const assistance = findQuoteAssistance(request, market, place, county.state, law);
   const { programs, enrollees, silverVariant, credit } = assistance;
   const { offers, leftOut, household } = findOffers(request, market, place, assistance);
   const care = enrollees.map(listUses);
@@ -76,6 +76,25 @@ export function quote(
     ],
     disclaimer,
   };
+}
+
+/** Like `findAssistance`, but there is none for dental and small-group plans. */
+export function findQuoteAssistance(
+  request: QuoteRequest,
+  market: Market,
+  place: Place,
+  state: string,
+  law: Law,
+): Assistance {
+  return isSubsidized(request)
+    ? findAssistance(request, market, place, state, law)
+    : { programs: [], enrollees: request.people, silverVariant: '01', credit: undefined };
+}
+
+/** Whether a plan is of the market and coverage that a request asks for. */
+export function isOfKind({ kind }: PlanCard, request: QuoteRequest): boolean {
+  const { market = 'individual', coverage = 'medical' } = request;
+  return kind.market === market && kind.isDental === (coverage === 'dental');
 }
 
 const hasTiers = oncePerMarket(({ cards }) =>
@@ -129,6 +148,18 @@ function listAssumptions(
     }
     if (statesWithOwnSubsidies.includes(county.state))
       add('state-subsidy', 'Your state has subsidies of its own, which are not included.');
+  }
+  if (request.market === 'small-group' && request.effectiveDate === undefined) {
+    add(
+      'first-quarter',
+      'Small-group rates can change each quarter. These are the first rates of the year, so coverage that starts later may cost more.',
+    );
+  }
+  if (enrollees.filter(({ age }) => age >= independentAge).length > 2) {
+    add(
+      'one-family',
+      'Everyone is priced as one family on one policy, although more than two people are 26 or older. Quote separate families separately, and employees as a group.',
+    );
   }
   if (enrollees.length < programs.length) {
     add(

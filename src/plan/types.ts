@@ -28,4 +28,5 @@ type Sparse<Value> = Value extends readonly (infer Item)[]
 
 export type Quote = Sparse<Schemas['Quote']>;
 export type QuoteItem = Sparse<Schemas['QuoteItem']>;
+export type Renewal = Sparse<Schemas['Renewal']>;
 export type Subsidy = Sparse<Schemas['Subsidy']>;

@@ -1,10 +1,17 @@
+import { Failure } from '../../lib/failure.ts';
+import type { MarketReader } from '../../markets/market-reader.ts';
 import { noYear } from '../../markets/sale.ts';
 import { type Location, locate } from '../../places/locate.ts';
-import { quote } from '../../plan/quote.ts';
+import { parseObjectId } from '../../plan/id.ts';
+import type { Market } from '../../plan/market.ts';
+import { isOfKind, quote } from '../../plan/quote.ts';
 import { findQuoteFaults } from '../../plan/quote-faults.ts';
+import { listPreviousPlans, renew } from '../../plan/renewal.ts';
+import type { QuoteRequest, Renewal } from '../../plan/types.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import type { components } from '../../routes/generated/types.ts';
+import type { MarketName } from '../../store/markets.ts';
 import type { Context } from '../context.ts';
 import { acquireSlot } from '../limits.ts';
 import { decodeChangeToken } from '../revision-names.ts';
@@ -12,25 +19,26 @@ import { chooseOrg } from './markets.ts';
 
 /** Counts each variant. A large county has about 200 plans a year, in up to seven variants. */
 const maxPlans = 3_000;
+/** Each year that is tried as the default loads its plans. */
+const maxYearsTried = 3;
 
 /** `POST /v1/quotes`. The engines learn only the place and the year; nothing about the people leaves this process. */
 export const createQuote: Handlers<Context>['createQuote'] = async (request, context) => {
   const { body, headers, principal } = request;
   const org = chooseOrg(context, principal, body.org);
   const errors = findQuoteFaults(body);
+<<<<<<< Updated upstream
   if (errors.length > 0)
     return problem('invalid-body', { detail: 'Fix the problems listed in `errors`.', errors });
+=======
+  if (errors.length > 0) return refuse(errors);
+>>>>>>> Stashed changes
   const guess = await locate(body);
   if (guess.kind !== 'found') return askForPlace(guess);
 
   const token = decodeChangeToken(headers['change-token']);
   const markets = await context.markets.open(org, token, () => acquireSlot(context, 'searches', request));
-  const statedYear =
-    body.effectiveDate === undefined ? body.planYear : Number(body.effectiveDate.slice(0, 4));
-  const planYear =
-    statedYear ??
-    (await markets.years(guess.county)).find((year) => year !== noYear) ??
-    new Date().getUTCFullYear();
+  const planYear = findStatedYear(body) ?? (await findDefaultYear(markets, guess.county, body));
 
   // The Census Bureau's counties of a ZIP code are stored by state and year, which only the first guess tells.
   const counties =
@@ -40,15 +48,59 @@ export const createQuote: Handlers<Context>['createQuote'] = async (request, con
   const place = counties === undefined ? guess : await locate(body, counties);
   if (place.kind !== 'found') return askForPlace(place);
 
-  const market = await markets.market({ org, state: place.state, planYear }, place.county);
-  if (market.cards.length > maxPlans) {
-    const detail = 'This county has more than 3,000 plan variants in this year, which is too many to quote.';
-    return problem('invalid-body', { detail });
+  const { state, county } = place;
+  const name = { org, state, planYear };
+  const market = await readMarket(markets, name, county);
+  const readBefore = () => readMarket(markets, { ...name, planYear: planYear - 1 }, county);
+  let renewal: Renewal | undefined;
+  if (body.currentPlan !== undefined) {
+    const both = { state, now: market, before: await readBefore(), crosswalk: await markets.crosswalk(name) };
+    const found = renew(body, body.currentPlan, both);
+    if ('fault' in found) return refuse([{ pointer: '/currentPlan', detail: found.fault }]);
+    renewal = found;
   }
+  const previousPlans = body.include?.includes('previousPlans')
+    ? listPreviousPlans(body, await readBefore())
+    : undefined;
   // The types differ only in properties that are undefined, which JSON leaves out.
-  const answer = quote(body, market, place) as components['schemas']['Quote'];
+  const answer = { ...quote(body, market, place), renewal, previousPlans } as components['schemas']['Quote'];
   return { status: 200, headers: { 'cache-control': 'no-store' }, body: answer };
 };
+
+const refuse = (errors: { pointer: string; detail: string }[]) =>
+  problem('invalid-body', { detail: 'Fix the properties listed in `errors`.', errors });
+
+function findStatedYear({ effectiveDate, planYear, currentPlan = '' }: QuoteRequest): number | undefined {
+  if (effectiveDate !== undefined) return Number(effectiveDate.slice(0, 4));
+  const currentYear = parseObjectId(currentPlan)?.planYear;
+  return planYear ?? (currentYear === undefined ? undefined : currentYear + 1);
+}
+
+/** Next year's dental plans, or the fictional examples, must not hide this year's real health plans. */
+async function findDefaultYear(
+  markets: MarketReader,
+  county: string,
+  request: QuoteRequest,
+): Promise<number> {
+  const years = (await markets.years(county)).filter((year) => year !== noYear);
+  let fictionalYear: number | undefined;
+  for (const year of years.slice(0, maxYearsTried)) {
+    const cards = await markets.cards(county, year);
+    if (cards.some(({ plan }) => !plan.isFictional && isOfKind(plan, request))) return year;
+    if (cards.every(({ plan }) => plan.isFictional)) fictionalYear ??= year;
+  }
+  return fictionalYear ?? years[0] ?? new Date().getUTCFullYear();
+}
+
+/** @throws {Failure} */
+async function readMarket(markets: MarketReader, name: MarketName, county: string): Promise<Market> {
+  const market = await markets.market(name, county);
+  if (market.cards.length <= maxPlans) return market;
+  throw new Failure(
+    'invalid-body',
+    `This county has more than 3,000 plan variants in ${name.planYear}, which is too many to quote.`,
+  );
+}
 
 function askForPlace(location: Exclude<Location, { kind: 'found' }>) {
   const { detail } = location;

@@ -1,0 +1,240 @@
+/** What becomes of a household's current plan in the quoted year, and what it pays in both years. */
+import type { Assistance } from './assistance.ts';
+import { type Crosswalk, findSuccessor, toPlanId } from './crosswalk.ts';
+import { priceCard } from './eligibility.ts';
+import { withoutMixing } from './fictional.ts';
+import { toHousehold } from './household.ts';
+import { parseObjectId, withoutVariant } from './id.ts';
+import { law as currentLaw, type Law } from './law.ts';
+import { type Market, oncePerMarket } from './market.ts';
+import { fromCents } from './money.ts';
+import { findOffers, type LeftOut, type Offer } from './offers.ts';
+import type { Place } from './premium.ts';
+import { findQuoteAssistance, isOfKind } from './quote.ts';
+import { listNotes, netPremium } from './quote-item.ts';
+import { toSubsidy } from './quote-subsidy.ts';
+import type { PlanCard, RateCard } from './rate-card.ts';
+import type { Note, Quote, QuoteRequest, Renewal } from './types.ts';
+import { toYearEarlier } from './year-earlier.ts';
+
+/** One county in the quoted year and in the year before. */
+export interface RenewalMarkets {
+  readonly state: string;
+  readonly now: Market;
+  readonly before: Market;
+  readonly crosswalk: Crosswalk;
+}
+
+/** A household in one of the two years. */
+interface Year {
+  readonly request: QuoteRequest;
+  readonly market: Market;
+  readonly place: Place;
+  readonly assistance: Assistance;
+  /** False if they may have a credit, but its amount is unknown. */
+  readonly isCreditKnown: boolean;
+}
+
+/**
+ * Returns the renewal, or what is wrong with `currentPlan`. Only the organization's own market decides that, so the answer
+ * is the same whether or not another organization has such a plan.
+ */
+export function renew(
+  request: QuoteRequest,
+  currentPlan: string,
+  markets: RenewalMarkets,
+  law: Law = currentLaw,
+): Renewal | { readonly fault: string } {
+  const toYear = (asked: QuoteRequest, stored: Market): Year => {
+    const market = withoutMixing(stored);
+    const place = { county: market.county, zipCode: asked.zipCode, day: asked.effectiveDate };
+    const assistance = findQuoteAssistance(asked, market, place, markets.state, law);
+    const { credit } = assistance;
+    const isCreditKnown = credit === undefined ? request.credit === undefined : credit.amount !== undefined;
+    return { request: asked, market, place, assistance, isCreditKnown };
+  };
+  const before = toYear(toYearEarlier(request), markets.before);
+  const now = toYear(request, markets.now);
+
+  const current = findCurrentCard(currentPlan, before);
+  if (current === undefined) return { fault: explainUnknownPlan(currentPlan, before.market.planYear) };
+  if (!isOfKind(current.plan, request)) {
+    return { fault: 'is another kind of plan than this quote is for; send its coverage and market' };
+  }
+  const previous = priceCurrentPlan(current, before);
+  const { status, plan, offer } = findNextPlan(current.plan, now, markets.crosswalk);
+  const { credit, silverVariant } = before.assistance;
+  return {
+    status,
+    detail: describe(status, current.plan, plan, now.market.planYear),
+    ...(plan && { ...toNames(plan), ...toPrices(offer, now) }),
+    previous: {
+      planYear: before.market.planYear,
+      ...toNames(current.plan),
+      ...toPrices(previous, before),
+      subsidy: previous && credit && toSubsidy(credit, silverVariant, undefined),
+    },
+    notes: [
+      ...noteYear(previous, before),
+      ...(offer ? noteYear(offer, now) : []),
+      ...noteHousehold(before, now),
+    ],
+  };
+}
+
+/** Returns the plans that a household may have had, each once, with an id that `currentPlan` accepts. */
+export function listPreviousPlans(request: QuoteRequest, before: Market): Quote['previousPlans'] {
+  return listPlansOnce(withoutMixing(before))
+    .filter((plan) => isOfKind(plan, request))
+    .map((plan) => ({ ...toNames(plan), objectId: toIdOfAllVariants(plan), metalLevel: plan.metalLevel }));
+}
+
+const listPlansOnce = oncePerMarket(({ cards }) => {
+  const byId = Map.groupBy(
+    cards.map(({ plan }) => plan).sort((a, b) => (a.objectId < b.objectId ? -1 : 1)),
+    toIdOfAllVariants,
+  );
+  // Other variants may have their label in their name.
+  return [...byId.values()].flatMap((all) => all.find(({ kind }) => kind.variant === '01') ?? all[0] ?? []);
+});
+
+const toIdOfAllVariants = ({ objectId, kind }: PlanCard): string =>
+  kind.variant === undefined ? objectId : withoutVariant(objectId);
+
+/** An id without a variant means the variant that the household qualified for. */
+function findCurrentCard(currentPlan: string, before: Year): RateCard | undefined {
+  const { request, market, place } = before;
+  const exact = market.cards.filter(({ plan }) => plan.objectId === currentPlan);
+  const cards =
+    exact.length > 0 ? exact : market.cards.filter(({ plan }) => toIdOfAllVariants(plan) === currentPlan);
+  const chosen = offerOneOf(cards, before, request.exchange === 'off')?.plan;
+  const card = cards.find(({ plan }) => plan === chosen) ?? cards[0];
+  const isElsewhere = card && priceCard(card, place, toHousehold(request.people)) === 'sold-elsewhere';
+  return isElsewhere ? undefined : card;
+}
+
+function explainUnknownPlan(currentPlan: string, year: number): string {
+  const statedYear = parseObjectId(currentPlan)?.planYear ?? year;
+  if (statedYear !== year) return `must be a plan of ${year}, the year before the quoted one`;
+  return `is not among the stored ${year} plans for this county and ZIP code; "include": ["previousPlans"] lists those of the county`;
+}
+
+/** Prices a plan, given as its variants. Returns undefined if these people cannot buy it. */
+function offerOneOf(
+  cards: readonly RateCard[],
+  { request, market, place, assistance }: Year,
+  prefersOffExchange: boolean,
+): Offer | LeftOut | undefined {
+  const isOff = prefersOffExchange && cards.some(({ plan }) => plan.kind.variant === '00');
+  const exchange = isOff ? 'off' : 'any';
+  const { offers, leftOut } = findOffers({ ...request, exchange }, { ...market, cards }, place, assistance);
+  return offers[0] ?? leftOut[0];
+}
+
+/** They have this variant, whichever their income suggests. */
+function priceCurrentPlan(card: RateCard, before: Year): Offer | undefined {
+  if (before.request.people.length === 0) return undefined;
+  const assistance = { ...before.assistance, silverVariant: card.plan.kind.variant ?? '01' };
+  const found = offerOneOf([card], { ...before, assistance }, false);
+  return found && 'premium' in found ? found : undefined;
+}
+
+function findNextPlan(
+  current: PlanCard,
+  now: Year,
+  crosswalk: Crosswalk,
+): { status: Renewal['status']; plan?: PlanCard; offer?: Offer } {
+  const successor = findSuccessor(crosswalk, toPlanId(current), now.place);
+  if (successor.kind !== 'plan') return { status: successor.kind };
+  const findCards = (id: string | undefined) => now.market.cards.filter(({ plan }) => toPlanId(plan) === id);
+  const cards = findCards(successor.planId);
+  if (cards.length === 0) return { status: 'not-stored' };
+  const isOffExchange = current.kind.variant === '00' || now.request.exchange === 'off';
+  const found =
+    offerOneOf(cards, now, isOffExchange) ??
+    offerOneOf(findCards(successor.ageOffPlanId), now, isOffExchange);
+  if (found === undefined) return { status: 'not-offered' };
+  const { plan } = found;
+  if ('reason' in found) {
+    return found.reason === 'needs-zip-code' ? { status: found.reason } : { status: 'unknown-premium', plan };
+  }
+  return { status: compareIds(toPlanId(current), toPlanId(plan)), plan, offer: found };
+}
+
+/** A HIOS plan id begins with the five digits of its insurer. */
+function compareIds(before: string, now: string): Renewal['status'] {
+  if (before === now) return 'same-plan';
+  const [first, second] = [before, now].map((id) => /^\d{5}(?=[A-Z]{2})/.exec(id)?.[0]);
+  return first === second ? 'other-plan' : 'other-insurer';
+}
+
+const toNames = ({ objectId, planName, issuer }: PlanCard) => ({ objectId, planName, issuer });
+
+function knowsCredit(offer: Offer, { isCreditKnown }: Year): boolean {
+  return !offer.canGetCredit || (isCreditKnown && !(offer.lacksEhbShare && offer.credit === 0));
+}
+
+function toPrices(offer: Offer | undefined, year: Year) {
+  if (offer === undefined) return {};
+  const premium = fromCents(offer.premium);
+  if (!knowsCredit(offer, year)) return { premium };
+  return { premium, credit: fromCents(offer.credit), netPremium: fromCents(netPremium(offer)) };
+}
+
+function describe(
+  status: Renewal['status'],
+  current: PlanCard,
+  next: PlanCard | undefined,
+  year: number,
+): string {
+  const name = current.planName ?? toPlanId(current);
+  const nextName = next && (next.planName ?? toPlanId(next));
+  const details: Record<Renewal['status'], string> = {
+    'same-plan': `${name} continues in ${year}${nextName === name ? '' : ` as ${nextName}`}.`,
+    'other-plan': `In ${year}, ${nextName} replaces ${nextName === name ? 'your plan of the same name' : name}.`,
+    'other-insurer': `In ${year}, ${nextName} from another insurer replaces ${name}. Check that your doctors and drugs are covered.`,
+    ended: `${name} ends where you live, and no plan replaces it. Choose a new plan for ${year}.`,
+    'not-stored': `No ${year} successor to ${name} is stored here. That does not mean the plan ends: check your renewal notice.`,
+    ambiguous: `More than one ${year} plan is listed as the successor to ${name}. Check your renewal notice.`,
+    'needs-zip-code': `What happens to ${name} in ${year} differs within this county. Add your ZIP code.`,
+    'not-offered': `The ${year} successor to ${name} is not offered to your household, for example because of an age limit. Check your renewal notice, or choose a new plan.`,
+    'unknown-premium': `${name} renews as ${nextName}, but its ${year} premium for your household is unknown.`,
+  };
+  return details[status];
+}
+
+function noteYear(offer: Offer | undefined, year: Year): Note[] {
+  const { planYear } = year.market;
+  if (offer === undefined) {
+    const text = `Your ${planYear} premium is unknown, because no stored rate fits your household and address in that year.`;
+    return [{ code: 'unknown-premium', text }];
+  }
+  if (!knowsCredit(offer, year)) {
+    const text = `Your ${planYear} tax credit cannot be calculated, so only the premium before the credit is known.`;
+    return [{ code: 'unknown-credit', text }];
+  }
+  const notes = (listNotes(offer, undefined) ?? []).map(({ code, text }) => ({
+    code,
+    text: `${planYear}: ${text}`,
+  }));
+  if (offer.plan.kind.variant !== '00' || !year.assistance.credit?.amount) return notes;
+  const text = `The ${planYear} plan is off-exchange, so it gets no tax credit.`;
+  return [...notes, { code: 'off-exchange', text }];
+}
+
+function noteHousehold(before: Year, now: Year): Note[] {
+  const [last, next] = [before.market.planYear, now.market.planYear];
+  const { income, previousIncome } = now.request;
+  const sameIncome = income !== undefined && previousIncome === undefined ? ', with the same income' : '';
+  const notes = [
+    {
+      code: 'year-younger',
+      text: `Amounts for ${last} assume that everyone was a year younger${sameIncome}.`,
+    },
+  ];
+  const agesBefore = before.assistance.enrollees.map(({ age }) => age);
+  const agesNow = now.assistance.enrollees.map(({ age }) => age);
+  if (agesBefore.length === 0 || agesBefore.map((age) => age + 1).join() === agesNow.join()) return notes;
+  const text = `The premiums cover different people, because of a birth or a public program such as Medicare. Ages in ${last}: ${agesBefore.join(', ')}. In ${next}: ${agesNow.join(', ')}.`;
+  return [...notes, { code: 'different-people', text }];
+}
