@@ -27,12 +27,7 @@ export const createQuote: Handlers<Context>['createQuote'] = async (request, con
   const { body, headers, principal } = request;
   const org = chooseOrg(context, principal, body.org);
   const errors = findQuoteFaults(body);
-<<<<<<< Updated upstream
-  if (errors.length > 0)
-    return problem('invalid-body', { detail: 'Fix the problems listed in `errors`.', errors });
-=======
   if (errors.length > 0) return refuse(errors);
->>>>>>> Stashed changes
   const guess = await locate(body);
   if (guess.kind !== 'found') return askForPlace(guess);
 
@@ -68,7 +63,7 @@ export const createQuote: Handlers<Context>['createQuote'] = async (request, con
 };
 
 const refuse = (errors: { pointer: string; detail: string }[]) =>
-  problem('invalid-body', { detail: 'Fix the properties listed in `errors`.', errors });
+  problem('invalid-body', { detail: 'Fix the problems listed in `errors`.', errors });
 
 function findStatedYear({ effectiveDate, planYear, currentPlan = '' }: QuoteRequest): number | undefined {
   if (effectiveDate !== undefined) return Number(effectiveDate.slice(0, 4));
