@@ -1,6 +1,7 @@
 import { CsvError, type Options, type Parser, parse } from 'csv-parse';
 import { ExplainedError } from '../../lib/explained-error.ts';
 import { type Chunks, requireUtf8, toUtf8 } from './decode.ts';
+import { splitRegularCsv } from './regular-csv.ts';
 import type { Cell } from './row.ts';
 
 /** Without `record_delimiter`, the first line end of a file would have to be that of all others. */
@@ -19,18 +20,36 @@ const csvFormat = {
  * @throws {ExplainedError} while they are read, if the file is not in UTF-8 or has a quote without its end
  */
 export async function* parseCsv(
-  source: Chunks,
+  read: () => Chunks,
   delimiter: string,
 ): AsyncGenerator<Cell[][], void, undefined> {
+  let count = 0;
+  for await (const records of splitRegularCsv(toUtf8(read()), delimiter)) {
+    // The library starts at the beginning, so that its messages have the right line.
+    if (records === 'irregular') return yield* parseAnyCsv(read(), delimiter, count);
+    count += records.length;
+    yield records.map((record) => record.map(toCell));
+  }
+}
+
+/** Like `parseCsv`, but always with the library. Leaves out the first `skipped` records. */
+export async function* parseAnyCsv(
+  source: Chunks,
+  delimiter: string,
+  skipped = 0,
+): AsyncGenerator<Cell[][], void, undefined> {
   let records: Cell[][] = [];
+  let count = 0;
   const parser = parse({ ...csvFormat, delimiter });
-  parser.on('data', (record: string[]) => records.push(record.map(toCell)));
+  parser.on('data', (record: string[]) => {
+    expectLength(parser, record.length);
+    if (++count > skipped) records.push(record.map(toCell));
+  });
   const ended = new Promise<void>((resolve, reject) => parser.on('end', resolve).on('error', reject));
   const write = (text: string) => new Promise<unknown>((resolve) => parser.write(text, resolve));
   try {
     for await (const text of requireUtf8(toUtf8(source))) {
       await Promise.race([write(text), ended]);
-      expectLength(parser, records.at(-1)?.length);
       yield records;
       records = [];
     }
@@ -50,8 +69,8 @@ export async function* parseCsv(
  * csv-parse builds and discards an error for each record that is not as long as the first, which triples its time. That
  * is every record below a title, and in CMS files whose rows end with a comma. It has no option for this.
  */
-function expectLength(parser: Parser, length: number | undefined): void {
-  if (length !== undefined) Object.assign(Reflect.get(parser, 'state'), { expectedRecordLength: length });
+function expectLength(parser: Parser, length: number): void {
+  Object.assign(Reflect.get(parser, 'state'), { expectedRecordLength: length });
 }
 
 function toCell(text: string): Cell {

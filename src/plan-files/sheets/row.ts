@@ -65,8 +65,8 @@ export class Row {
   readonly #former: readonly TableRow[];
   /** The row if there is no other. Files of CMS have millions, so nothing is kept of their cells. */
   readonly #only: TableRow | undefined;
-  readonly #found = new Map<string, Found | undefined>();
-  readonly #reported = new Set<string>();
+  #found: Map<string, Found | undefined> | undefined;
+  #reported: Set<string> | undefined;
 
   /** @param former what is already stored, for the columns that the rows do not have */
   constructor(
@@ -148,9 +148,14 @@ export class Row {
   /** Reports a cell, unless it was reported before. */
   unreadable(column: string, problem?: string): void {
     const { row = this.#rows[0], cell } = this.#find(column) ?? {};
-    if (row === undefined || row.place.row === 0 || this.#reported.has(column)) return;
-    this.#reported.add(column);
+    if (row === undefined || row.place.row === 0 || this.#reported?.has(column)) return;
+    this.#noteReported(column);
     this.#report({ ...row.place, column, value: textOf(cell), ...(problem !== undefined && { problem }) });
+  }
+
+  #noteReported(column: string): void {
+    this.#reported ??= new Set();
+    this.#reported.add(column);
   }
 
   /**
@@ -160,6 +165,7 @@ export class Row {
   #find(column: string): Found | undefined {
     const row = this.#only;
     if (row !== undefined) return { row, cell: cellOf(row, column) };
+    this.#found ??= new Map();
     if (!this.#found.has(column)) this.#found.set(column, this.#resolve(column));
     return this.#found.get(column);
   }
@@ -181,7 +187,7 @@ export class Row {
     if (beside === undefined) return first;
     this.#contradict(column, first, beside);
     for (const other of [beside, ...more]) this.#contradict(column, other, first);
-    this.#reported.add(column);
+    this.#noteReported(column);
     const text = [first, beside].map(({ cell }) => textOf(cell)).join(' or ');
     return { ...first, cell: { kind: 'fault', text } };
   }

@@ -98,7 +98,7 @@ async function openInnerWorkbook(entry: ZipEntry, name: string): Promise<Table[]
 }
 
 const openCsv = (read: () => Chunks, name: string, delimiter: string): Promise<Table> =>
-  toTable(name, undefined, () => nameErrors(parseCsv(read(), delimiter), name));
+  toTable(name, undefined, () => nameErrors(parseCsv(read, delimiter), name));
 
 /** Says which file an error is about, since an import has several. */
 async function* nameErrors<Item>(source: AsyncIterable<Item>, name: string): AsyncIterable<Item> {

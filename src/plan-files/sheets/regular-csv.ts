@@ -1,0 +1,96 @@
+/**
+ * Splits the records of a CSV file that a program has written by RFC 4180, several times as fast as csv-parse, which looks
+ * at each byte. It decides nothing: at the first record that is in any way irregular, it stops.
+ */
+import type { Chunks } from './decode.ts';
+
+const lineFeed = 0x0a;
+const quote = 0x22;
+const maxRecordBytes = 65_536;
+
+/** Each record is decoded by itself. A cell that was cut out of a longer text would keep all of it in memory. */
+const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+
+/** `open`: the text ends within quotes. */
+type Split = string[] | 'open' | 'irregular';
+
+/** Yields the records of each chunk of UTF-8, or `irregular` in place of those that are left. */
+export async function* splitRegularCsv(
+  source: Chunks,
+  delimiter: string,
+): AsyncGenerator<string[][] | 'irregular', void, undefined> {
+  let rest = new Uint8Array();
+  let isFirst = true;
+  const split = (bytes: Uint8Array): Split => {
+    const text = decode(bytes);
+    if (text === undefined) return 'irregular';
+    return splitRecord(isFirst ? text.replace(/^\uFEFF/, '') : text, delimiter);
+  };
+  for await (const chunk of source) {
+    const bytes = new Uint8Array(rest.length + chunk.length);
+    bytes.set(rest);
+    bytes.set(chunk, rest.length);
+    const records: string[][] = [];
+    let start = 0;
+    let end = bytes.indexOf(lineFeed);
+    while (end !== -1) {
+      const record = split(bytes.subarray(start, end));
+      if (record === 'irregular') return yield record;
+      if (record === 'open') {
+        const closing = bytes.indexOf(quote, end);
+        end = closing === -1 ? -1 : bytes.indexOf(lineFeed, closing);
+        continue;
+      }
+      records.push(record);
+      isFirst = false;
+      start = end + 1;
+      end = bytes.indexOf(lineFeed, start);
+    }
+    rest = bytes.subarray(start);
+    if (rest.length > maxRecordBytes) return yield 'irregular';
+    yield records;
+  }
+  if (rest.length === 0) return;
+  const last = split(rest);
+  // A file without a line feed is small, and may be only a byte order mark.
+  yield typeof last === 'string' || isFirst ? 'irregular' : [last];
+}
+
+/** Returns undefined for a record that is too long, or not valid UTF-8. */
+function decode(bytes: Uint8Array): string | undefined {
+  try {
+    return bytes.length > maxRecordBytes ? undefined : decoder.decode(bytes);
+  } catch {
+    return undefined;
+  }
+}
+
+/** @param text up to a line feed */
+function splitRecord(text: string, delimiter: string): Split {
+  const line = text.endsWith('\r') ? text.slice(0, -1) : text;
+  const hasReturn = line.includes('\r');
+  if (!hasReturn && !line.includes('"')) return line.split(delimiter);
+  const cells: string[] = [];
+  for (let start = 0, end = 0; start <= line.length; start = end + 1) {
+    if (line[start] === '"') {
+      end = findClosingQuote(line, start) + 1;
+      if (end === 0) return 'open';
+      if (end < line.length && line[end] !== delimiter) return 'irregular';
+      cells.push(line.slice(start + 1, end - 1).replaceAll('""', '"'));
+    } else {
+      end = line.indexOf(delimiter, start);
+      if (end === -1) end = line.length;
+      const cell = line.slice(start, end);
+      if (hasReturn && cell.includes('\r')) return 'irregular';
+      cells.push(cell);
+    }
+  }
+  return cells;
+}
+
+/** Returns -1 if there is none. */
+function findClosingQuote(line: string, opening: number): number {
+  let at = line.indexOf('"', opening + 1);
+  while (at !== -1 && line[at + 1] === '"') at = line.indexOf('"', at + 2);
+  return at;
+}
