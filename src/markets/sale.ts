@@ -1,3 +1,4 @@
+import { listSoldCounties } from '../plan/stated-rates.ts';
 import type { Plan } from '../plan/types.ts';
 
 /** Stands for the year of a plan that states none. */
@@ -12,13 +13,9 @@ export interface Sale {
 
 /** Returns undefined if the plan is deleted, or has rates for no county. */
 export function toSale(plan: Plan | undefined): Sale | undefined {
-  const counties = new Set<string>();
-  for (const premium of plan?.premiums ?? []) {
-    for (const county of premium.counties ?? []) counties.add(county);
-    for (const county of Object.keys(premium.zipCodes ?? {})) counties.add(county);
-  }
-  if (counties.size === 0) return undefined;
-  return { planYear: plan?.planYear ?? noYear, counties: [...counties].join(',') };
+  const counties = listSoldCounties(plan ?? {});
+  if (counties.length === 0) return undefined;
+  return { planYear: plan?.planYear ?? noYear, counties: counties.join(',') };
 }
 
 export const isSoldIn = (sale: Sale | undefined, county: string): sale is Sale =>

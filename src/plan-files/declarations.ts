@@ -1,5 +1,6 @@
 /** What an import declares about markets: the bodies of `PATCH /v1/markets/{state}/{planYear}`. */
 import { countsTowardBenchmark, findKind } from '../plan/kind.ts';
+import { listSoldCounties } from '../plan/stated-rates.ts';
 import type { Plan } from '../plan/types.ts';
 import type { components } from '../routes/generated/types.ts';
 import type { MarketFact, Renewal } from './layout.ts';
@@ -43,12 +44,6 @@ export function describeDeclaration({ market, body }: Declaration): string {
 
 export const count = (number: number, one: string, many = `${one}s`): string =>
   `${number.toLocaleString('en-US')} ${number === 1 ? one : many}`;
-
-/** Returns the counties in which a plan has premiums, in the whole county or a part of it. */
-export function listCounties({ premiums = [] }: Plan): string[] {
-  const all = premiums.flatMap(({ counties = [], zipCodes = {} }) => [...counties, ...Object.keys(zipCodes)]);
-  return [...new Set(all)].sort();
-}
 
 interface BenchmarkPlan {
   readonly kind: 'silver' | 'dental';
@@ -106,7 +101,7 @@ export class Declarations {
     if (!market.benchmarkPlans.has(plan.objectId))
       market.benchmarkPlans.set(plan.objectId, {
         kind: kind.isDental ? 'dental' : 'silver',
-        counties: listCounties(plan),
+        counties: listSoldCounties(plan),
       });
     if (this.#scope === 'whole') market.isWhole = true;
     return market.isWhole ? market.name : undefined;

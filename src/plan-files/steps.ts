@@ -1,12 +1,12 @@
 /** Turns files into the steps of an import, which the command and the browser then print, write or send. */
 import { countsTowardBenchmark, findKind } from '../plan/kind.ts';
+import { listSoldCounties } from '../plan/stated-rates.ts';
 import { type Decision, decide, decideNew, isWritten, type Rules, type StoredPlans } from './decide.ts';
 import {
   count,
   type Declaration,
   Declarations,
   findMarket,
-  listCounties,
   type MarketName,
   type Scope,
   toWithdrawal,
@@ -78,7 +78,7 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
     totals.plans++;
     if (decision.plan?.premiums?.length) {
       totals.withPremiums++;
-      for (const county of listCounties(decision.plan)) totals.counties.add(county);
+      for (const county of listSoldCounties(decision.plan)) totals.counties.add(county);
     }
     yield item;
   }

@@ -1,8 +1,5 @@
 /** Rates by age, as files state them and as they are stored. In both, a rate holds until the next age that has one. */
-import { ageBands } from './premium.ts';
-
-/** Dollars a month. `none`: the plan is not sold at this age. `unknown`: it is, but the rate is missing. */
-export type Rate = number | 'unknown' | 'none';
+import { ageBands, listBandRates, type Rate } from './premium.ts';
 
 /** By age band or family tier. */
 export type RateList = Readonly<Record<string, Rate>>;
@@ -13,15 +10,8 @@ export interface StoredAges {
 }
 
 /** Returns the rate of every age band. */
-export function expandAges({ prices = {}, unknown = [] }: StoredAges): RateList {
-  const unknownBands = unknown.map((age) => ageBands.findLast((band) => band <= age));
-  const rates: Record<string, Rate> = {};
-  let rate: Rate = 'none';
-  for (const age of ageBands) {
-    rate = prices[age] ?? rate;
-    rates[age] = unknownBands.includes(age) ? 'unknown' : rate;
-  }
-  return rates;
+export function expandAges({ prices, unknown }: StoredAges): RateList {
+  return Object.fromEntries(listBandRates(prices, unknown).map((rate, at) => [ageBands[at], rate]));
 }
 
 /**

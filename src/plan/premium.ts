@@ -43,27 +43,33 @@ export function toRates(premiums: readonly Premium[] = []): Rates[] {
     validFrom: premium.validFrom,
     validTo: premium.validTo,
     isFirst: (premium.validFrom ?? '') === starts.get(premium.ratingArea),
-    byAge: toBandRates(premium.prices, premium.unknownAges),
-    tobaccoByAge: toBandRates(premium.tobaccoPrices, premium.unknownTobaccoAges),
+    byAge: packRates(listBandRates(premium.prices, premium.unknownAges)),
+    tobaccoByAge: packRates(listBandRates(premium.tobaccoPrices, premium.unknownTobaccoAges)),
     byTier: Object.keys(premium.familyPrices ?? {}).length > 0 ? premium.familyPrices : undefined,
     lastAge: premium.lastAge,
   }));
 }
 
-/** A stored price holds from its age until the next one. */
-function toBandRates(
-  prices: Premium['prices'] = {},
-  unknownAges: readonly number[] = [],
-): Int32Array | undefined {
-  const rates = new Int32Array(ageBands.length);
-  let rate = noRate;
-  for (const [index, age] of ageBands.entries()) {
-    const price = prices[age];
-    if (price !== undefined) rate = toCents(price);
-    rates[index] = rate;
-  }
-  for (const age of unknownAges) rates[toBandIndex(age)] = unknownRate;
-  return rate === noRate && unknownAges.length === 0 ? undefined : rates;
+/** Dollars a month. `none`: the plan is not sold at this age. `unknown`: it is, but the rate is missing. */
+export type Rate = number | 'unknown' | 'none';
+
+/** Returns the rate of each of the `ageBands`. A stored price holds from its age until the next one. */
+export function listBandRates(prices: Premium['prices'] = {}, unknownAges: readonly number[] = []): Rate[] {
+  const rates: Rate[] = [];
+  for (const age of ageBands) rates.push(prices[age] ?? rates.at(-1) ?? 'none');
+  for (const age of unknownAges) rates[toBandIndex(age)] = 'unknown';
+  return rates;
+}
+
+/** Returns undefined if no age has a rate. */
+function packRates(rates: readonly Rate[]): Int32Array | undefined {
+  if (rates.every((rate) => rate === 'none')) return undefined;
+  return new Int32Array(rates.map(packRate));
+}
+
+function packRate(rate: Rate): number {
+  if (typeof rate === 'number') return toCents(rate);
+  return rate === 'none' ? noRate : unknownRate;
 }
 
 /** Where and when coverage is bought. */

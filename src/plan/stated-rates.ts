@@ -1,8 +1,9 @@
 /** What a file says about one rating area and period, and how that changes the stored rates for it. */
+import { canonical } from '../json/canonical.ts';
 import { expandAges, mergeAges, type RateList, type StoredAges } from './age-rates.ts';
 import { doubtLastAge, doubtRate } from './implausible.ts';
 import { present } from './make.ts';
-import type { Premium } from './types.ts';
+import type { Plan, Premium } from './types.ts';
 
 type Places = Pick<Premium, 'counties' | 'zipCodes'>;
 
@@ -46,6 +47,10 @@ export function toStatedRates(premium: Premium): StatedRates {
     isComplete: true,
   };
 }
+
+/** Compares the rate of every age, however it is stored. */
+export const areSameRates = (a: readonly Premium[] = [], b: readonly Premium[] = []): boolean =>
+  canonical(a.map(toStatedRates)) === canonical(b.map(toStatedRates));
 
 /** Puts stated rates over stored ones, whose dates stay. `lacking` names what stays because the file lacks it. */
 export function applyRates(
@@ -134,6 +139,10 @@ export const listCounties = ({ counties = [], zipCodes = {} }: Places): string[]
   ...counties,
   ...Object.keys(zipCodes),
 ];
+
+/** Returns the counties in which a plan has rates, each once and in order. */
+export const listSoldCounties = ({ premiums = [] }: Pick<Plan, 'premiums'>): string[] =>
+  [...new Set(premiums.flatMap(listCounties))].sort();
 
 function mergePlaces(stored: Places, stated: Places, removesMissing: boolean) {
   const mentioned = listCounties(stated);

@@ -19,15 +19,44 @@ async function expectSameAsLibrary(bytes: Uint8Array, size: number, delimiter = 
   expect(await collect(parseCsv(read, delimiter))).toEqual(await collect(parseAnyCsv(read(), delimiter)));
 }
 
-const signs = ['a', 'é', '😀', ' ', ',', ';', '\t', '"', '""', '\n', '\r\n', '\r', '\0', '\uFEFF', '#N/A', "'="];
+const signs = [
+  'a',
+  'é',
+  '😀',
+  ' ',
+  ',',
+  ';',
+  '\t',
+  '"',
+  '""',
+  '\n',
+  '\r\n',
+  '\r',
+  '\0',
+  '\uFEFF',
+  '#N/A',
+  "'=",
+];
 const anyText = fc.string({ unit: fc.constantFrom(...signs), maxLength: 12 });
-const regularText = fc.array(fc.array(anyText, { minLength: 2, maxLength: 4 }), { minLength: 1, maxLength: 4 });
+const regularText = fc.array(fc.array(anyText, { minLength: 2, maxLength: 4 }), {
+  minLength: 1,
+  maxLength: 4,
+});
 const chunkSize = fc.integer({ min: 1, max: 60 });
 
 test('any text gives the records or the message of the library, however it is cut into chunks', async () => {
-  const parts = fc.array(fc.oneof(anyText, regularText.map((rows) => rows.map(toCsv).join(''))), { maxLength: 3 });
-  const property = fc.asyncProperty(parts, chunkSize, fc.constantFrom(',', ';', '\t'), (texts, size, delimiter) =>
-    expectSameAsLibrary(Buffer.from(texts.join('')), size, delimiter),
+  const parts = fc.array(
+    fc.oneof(
+      anyText,
+      regularText.map((rows) => rows.map(toCsv).join('')),
+    ),
+    { maxLength: 3 },
+  );
+  const property = fc.asyncProperty(
+    parts,
+    chunkSize,
+    fc.constantFrom(',', ';', '\t'),
+    (texts, size, delimiter) => expectSameAsLibrary(Buffer.from(texts.join('')), size, delimiter),
   );
   await fc.assert(property, { seed: 60, numRuns: 2_000 });
 });

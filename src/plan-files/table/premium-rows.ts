@@ -1,8 +1,8 @@
 /** The columns of a rate table, and a plan's rows in one. */
-import type { Rate, RateList } from '../../plan/age-rates.ts';
+import type { RateList } from '../../plan/age-rates.ts';
 import { familyTiers } from '../../plan/household.ts';
 import { present } from '../../plan/make.ts';
-import { ageBands } from '../../plan/premium.ts';
+import { ageBands, type Rate } from '../../plan/premium.ts';
 import { toStatedRates } from '../../plan/stated-rates.ts';
 import type { Plan } from '../../plan/types.ts';
 import { type Cells, toKeyCells } from './plan-rows.ts';

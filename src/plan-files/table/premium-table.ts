@@ -1,11 +1,11 @@
 /** Reads rate tables, which have a row for each rating area and period of a plan. */
 import { ExplainedError } from '../../lib/explained-error.ts';
 import { stateOfCounty } from '../../places/counties.ts';
-import type { Rate, RateList } from '../../plan/age-rates.ts';
+import type { RateList } from '../../plan/age-rates.ts';
 import { familyTiers } from '../../plan/household.ts';
 import { collect, present } from '../../plan/make.ts';
 import { mergeRates, type RatedPlan } from '../../plan/merge-rates.ts';
-import { ageBands } from '../../plan/premium.ts';
+import { ageBands, type Rate } from '../../plan/premium.ts';
 import { listCounties, type StatedRates } from '../../plan/stated-rates.ts';
 import type { Finding } from '../layout.ts';
 import {

@@ -1,9 +1,8 @@
 /** The variants of a plan have the same rates, so what a table says about variant 01 holds for all of them. */
-import { canonical } from '../../json/canonical.ts';
 import { splitVariant, toObjectId, variantLabels } from '../../plan/id.ts';
 import type { RatedPlan } from '../../plan/merge-rates.ts';
-import { toStatedRates } from '../../plan/stated-rates.ts';
-import type { Plan, Premium } from '../../plan/types.ts';
+import { areSameRates } from '../../plan/stated-rates.ts';
+import type { Plan } from '../../plan/types.ts';
 import type { ReadOptions } from '../layout.ts';
 import { type ChangeRates, type StatedPlan, stateRatesOnly } from '../stated-plan.ts';
 import { type TableRates, toPlanKey } from './premium-table.ts';
@@ -68,12 +67,12 @@ async function shareChange(
     const exported = await read(rates.id, rates.revision);
     if (exported === undefined) return true;
     const { premiums, cells } = applyTo(exported, rates);
-    return cells.length > 0 || !areSame(premiums, exported.premiums);
+    return cells.length > 0 || !areSameRates(premiums, exported.premiums);
   };
   const premiums = (await preview?.(stateTableRates(first, org)))?.premiums;
   // Variant 01 stays as it is, and the import says why.
   if (premiums === undefined) return [];
-  const isChanged = !areSame(premiums, stored.premiums);
+  const isChanged = !areSameRates(premiums, stored.premiums);
   if (!isChanged && !siblings.some(({ rates }) => rates !== undefined && differs(rates, first))) return [];
   // The same file may have been imported before, perhaps only in part.
   const isShared = isChanged || (await isEdited(first));
@@ -82,14 +81,14 @@ async function shareChange(
     premiums,
     missing: [],
     cells: [],
-    notes: areSame(premiums, plan.premiums) ? [] : [`gets the rates of its variant ${first.id}`],
+    notes: areSameRates(premiums, plan.premiums) ? [] : [`gets the rates of its variant ${first.id}`],
   });
   const followers: TableRates[] = [];
   const rivals: TableRates[] = [];
   for (const { id, rates } of siblings) {
     if (rates !== undefined && (await isEdited(rates))) {
       const own = await preview?.(stateTableRates(rates, org));
-      if (own !== undefined && !areSame(own.premiums, premiums)) rivals.push(rates);
+      if (own !== undefined && !areSameRates(own.premiums, premiums)) rivals.push(rates);
     } else if (isShared) {
       const isOptional = (await read(id)) === undefined;
       followers.push({ ...(rates ?? first), id, revision: rates?.revision, change, isOptional });
@@ -104,12 +103,8 @@ const applyTo = (plan: RatedPlan, { change }: TableRates) =>
 /** Whether the rows of two plans say different things. */
 function differs(a: TableRates, b: TableRates): boolean {
   const plan = { planYear: Number(a.planYear) };
-  return !areSame(applyTo(plan, a).premiums, applyTo(plan, b).premiums);
+  return !areSameRates(applyTo(plan, a).premiums, applyTo(plan, b).premiums);
 }
-
-/** Compares the rate of every age, however it is stored. */
-const areSame = (a: readonly Premium[] = [], b: readonly Premium[] = []): boolean =>
-  canonical(a.map(toStatedRates)) === canonical(b.map(toStatedRates));
 
 /** Uses none of the rows that contradict each other. */
 function refuse(first: TableRates, rivals: readonly TableRates[]): TableRates[] {
