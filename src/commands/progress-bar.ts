@@ -1,6 +1,6 @@
 import { toPrintable } from '../lib/printable.ts';
 
-const barWidth = 30;
+const barWidth = 20;
 
 /** The progress of a task. */
 export interface Progress {
@@ -49,7 +49,9 @@ export class ProgressBar {
     if (this.#progress === undefined || this.#progress === this.#drawn) return;
     this.#drawn = this.#progress;
     const text = toText(this.#progress, this.#terminal);
-    process.stderr.write(this.#terminal ? `\r\x1b[K${text}` : `${text}\n`);
+    // A line that wraps cannot be redrawn.
+    const width = (process.stderr.columns || Number.POSITIVE_INFINITY) - 1;
+    process.stderr.write(this.#terminal ? `\r\x1b[K${text.slice(0, width)}` : `${text}\n`);
   }
 }
 
