@@ -6,17 +6,25 @@ const maxExamples = 10;
 /** Collects what is missing from an import, to say each kind of gap once. */
 export class Gaps {
   readonly #examples = new Map<string, Set<string>>();
+  readonly #notes = new Set<string>();
 
   /** @param kind a plural, such as "Plans without rates in rates.csv" */
   add(kind: string, example: string): void {
     getOrAdd(this.#examples, kind, () => new Set()).add(example);
   }
 
+  /** Like `add`, for what people should know although nothing is missing. */
+  note(kind: string, example: string): void {
+    this.#notes.add(kind);
+    this.add(kind, example);
+  }
+
   list(): Finding[] {
     return [...this.#examples].map(([kind, all]) => {
       const examples = [...all].slice(0, maxExamples);
       if (all.size > maxExamples) examples.push('…');
-      return { kind: 'gap', text: `${kind} (${all.size.toLocaleString('en-US')}): ${examples.join('; ')}.` };
+      const text = `${kind} (${all.size.toLocaleString('en-US')}): ${examples.join('; ')}.`;
+      return { kind: this.#notes.has(kind) ? 'note' : 'gap', text };
     });
   }
 }

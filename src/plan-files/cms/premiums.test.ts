@@ -141,6 +141,23 @@ test('reads each family tier from its column', async () => {
   });
 });
 
+test('of overlapping periods the later one applies, and the import says so', async () => {
+  const { premiums, said } = await convert({
+    rates: ['1,2026-07-01,2026-12-31,0+,120', `1,${wholeYear},0+,100`],
+  });
+  expect(premiums).toMatchObject([
+    { validTo: '2026-06-30', prices: { 0: 100 } },
+    { validFrom: '2026-07-01', prices: { 0: 120 } },
+  ]);
+  expect(said).toEqual([
+    'Overlapping rate periods in rates.csv, where the one that starts later applies (1): 11111WY0010001, rating area 1, until 2026-12-31 and from 2026-07-01.',
+  ]);
+  for (const end of ['2026-06-30', ''])
+    expect((await convert({ rates: [`1,2026-01-01,${end},0+,100`, '1,2026-07-01,,0+,120'] })).said).toEqual(
+      [],
+    );
+});
+
 test('a single quarter keeps its dates, and rates with an unreadable date are not used', async () => {
   const { premiums, said } = await convert({ rates: ['1,1/7/2026,30/9/2026,0+,100', '1,soon,,0+,200'] });
   expect(premiums).toMatchObject([{ validFrom: '2026-07-01', validTo: '2026-09-30' }]);

@@ -98,7 +98,7 @@ export class CmsPremiums {
           `Plans without rates in ${rateFile} for a rating area that they serve`,
           `${label}, rating area ${ratingArea}`,
         );
-      for (const group of periods) {
+      for (const [at, group] of periods.entries()) {
         const { prices, missing } = toPrices(group, plan.isChildOnly);
         if (missing.length > 0)
           this.#gaps.add(
@@ -106,6 +106,12 @@ export class CmsPremiums {
             `${label}, rating area ${ratingArea}, ${missing.join(' and ')}`,
           );
         if (prices === undefined) continue;
+        const overlapped = periods.slice(0, at).find((earlier) => overlaps(earlier, group));
+        if (overlapped !== undefined)
+          this.#gaps.note(
+            `Overlapping rate periods in ${rateFile}, where the one that starts later applies`,
+            `${label}, rating area ${ratingArea}, until ${overlapped.validTo} and from ${group.validFrom}`,
+          );
         const { validFrom, validTo } = group;
         const days =
           periods.length === 1 && isWholeYear(group, plan.planYear) ? {} : present({ validFrom, validTo });
@@ -156,6 +162,10 @@ export class CmsPremiums {
 
 const byFirstDay = (a: RateGroup, b: RateGroup): number =>
   (a.validFrom ?? '').localeCompare(b.validFrom ?? '');
+
+/** A period without an end holds until the next one starts. */
+const overlaps = (earlier: RateGroup, later: RateGroup): boolean =>
+  earlier.validTo !== undefined && earlier.validTo >= (later.validFrom ?? '');
 
 function isWholeYear({ validFrom, validTo }: RateGroup, year: number): boolean {
   return (
