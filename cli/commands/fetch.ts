@@ -3,14 +3,13 @@ import { chooseInstance } from '../../local/instance.ts';
 import { onInterrupt, unlessAborted } from '../../local/interrupt.ts';
 import { defaultAccount } from '../../local/issuer/account.ts';
 import { isProduction } from '../../local/program.ts';
-import { defineCommand, exitCodes, UsageError } from '../../src/commands/command.ts';
+import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { removeExamples } from '../examples.ts';
 import { countPlans } from '../fetch/count-plans.ts';
 import { downloadAll } from '../fetch/download-all.ts';
 import { addressOptions, listSources, planAttributes } from '../fetch/sources.ts';
-import { runImport } from '../import/run-import.ts';
+import { runImport, waitOption } from '../import/run-import.ts';
 import { readStates } from '../import/states.ts';
-import { untilSearchable } from '../import/until-searchable.ts';
 import { userPath } from '../user-path.ts';
 import { apiOptions, openApi } from './api-options.ts';
 
@@ -20,23 +19,25 @@ export const fetchPlans = defineCommand(
   {
     usage: '<year> [--state STATE] [options]',
     purpose:
-      'Downloads the CMS Public Use Files of a plan year, keeps them, removes the example plans, and imports the real ' +
-      'ones. Run it again to resume, or to get corrections: it downloads only what has changed, and updates the ' +
-      'stored plans. It honors HTTPS_PROXY and NO_PROXY. The default addresses have not been tried.',
+      'Downloads the CMS Public Use Files for a plan year, removes the example plans, and imports the real ones. It ' +
+      'ends as soon as quotes include them; search may need a few more minutes. Run it again to resume or to get ' +
+      'corrections: it downloads only the files that changed and updates the stored plans. It honors HTTPS_PROXY ' +
+      'and NO_PROXY. The default URLs have not been tested.',
     operands: [['<year>', 'The plan year.']],
     options: {
       state: { value: 'STATE', text: 'Import only these states, such as TX or TX,OK. Default: all.' },
       folder: { value: 'FOLDER', text: 'Keep the files in FOLDER/<year>. Default: in the download cache.' },
-      org: { value: 'ORG', text: 'Organization of the plans. Default: that of the token.' },
+      org: { value: 'ORG', text: 'Organization of the plans. Default: from the token.' },
       'dry-run': { text: 'Download, but only print which plans would be created and changed.' },
-      overwrite: { text: 'Also change plans that somebody else has changed.' },
+      overwrite: { text: 'Also update plans that someone else has changed.' },
       'remove-missing': { text: 'Remove services and rates that the files no longer have.' },
-      'confirm-values': { text: 'Also store values that were named as implausible.' },
+      'confirm-values': { text: 'Also store values that were flagged as implausible.' },
+      wait: waitOption,
       ...addressOptions,
       ...apiOptions,
     },
     exitCodes:
-      '1 if a required file could not be downloaded or anything was not imported, 130 if interrupted.',
+      '1 if a required download failed, anything was not imported, or --wait gave up; 130 if interrupted.',
     examples: [
       'fetch 2027 --state TX',
       'fetch 2027',
@@ -72,9 +73,9 @@ export const fetchPlans = defineCommand(
     if (mayHaveExamples && !dryRun)
       await removeExamples({ instance, apiUrl: api.url, token: await api.newToken(), print: console.error });
     console.error(
-      `Reading the ${year} plans for ${covered.join(', ')} (${total.toLocaleString('en-US')} with variants) …`,
+      `Reading the ${year} plans for ${covered.join(', ')} (${total.toLocaleString('en-US')} including variants) …`,
     );
-    const code = await runImport(paths, {
+    const options = {
       instance,
       api,
       signal,
@@ -85,19 +86,8 @@ export const fetchPlans = defineCommand(
       overwrite: values.overwrite,
       removeMissing: values['remove-missing'],
       confirmValues: values['confirm-values'],
-    });
-    if (dryRun || code === exitCodes.interrupted) return code;
-
-    console.error(
-      'Quotes now include the stored plans. Waiting for the search index; Ctrl-C stops only the wait.',
-    );
-    const filter = new URLSearchParams({
-      planYear: String(year),
-      state: covered.join(),
-      ...(org && { org }),
-    });
-    await untilSearchable(api, filter, total, signal);
-    return code;
+    };
+    return await runImport(paths, options, values.wait ? 'search' : 'quotes');
   },
 );
 

@@ -3,7 +3,7 @@ import { CliError } from '../../local/cli-error.ts';
 import { chooseInstance } from '../../local/instance.ts';
 import { onInterrupt } from '../../local/interrupt.ts';
 import { defineCommand } from '../../src/commands/command.ts';
-import { runImport } from '../import/run-import.ts';
+import { runImport, waitOption } from '../import/run-import.ts';
 import { readStates } from '../import/states.ts';
 import { userPath } from '../user-path.ts';
 import { apiOptions, openApi } from './api-options.ts';
@@ -13,35 +13,36 @@ export const importPlans = defineCommand(
   'import plans from a file',
   {
     purpose:
-      'Imports the plans of a JSON file through the API: one per line (NDJSON), or a list. It may be of any size, in ' +
-      'UTF-8 or UTF-16, and compressed with gzip. Also takes tables: a CSV or xlsx file with one row for each benefit, ' +
-      'and the CMS Public Use Files, whose plans it declares to be the whole market of their state and year. ' +
-      'Cells that it cannot read are listed in <file>.unreadable.ndjson. ' +
-      'To resume after an interruption, run the command again with the same file. Lines that ' +
-      'fail are written to <file>.failed.ndjson, each with its error.',
+      'Imports plans through the API. It reads JSON (one plan per line, or an array) of any size, in UTF-8 or UTF-16, ' +
+      'plain or gzipped; CSV or xlsx tables with one row per benefit; and the CMS Public Use Files, whose plans it ' +
+      'declares to be the whole market for their state and year. It ends when the plans are stored. Quotes include ' +
+      'them right away; search follows, and on a terminal the command shows how far it is. ' +
+      'To resume after an interruption, run the same command again. Unreadable cells are listed in ' +
+      '<file>.unreadable.ndjson, and rejected lines with their errors in <file>.failed.ndjson.',
     operands: [
       ['<file|-> [file…]', 'A file with plans, tables that belong together, or - for standard input.'],
     ],
     options: {
-      replace: { text: 'Replace existing plans that differ. Without it, such lines fail.' },
-      org: { value: 'ORG', text: 'Organization of the plans in a table. Default: that of the token.' },
+      replace: { text: 'Replace existing plans that differ. Without it, they are rejected.' },
+      org: { value: 'ORG', text: 'Organization of the plans in a table. Default: from the token.' },
       state: { value: 'STATE', text: 'Import only these states from tables, such as TX or TX,OK.' },
       extract: { text: 'The CMS files are only part of a market: do not base tax credits on them.' },
       'whole-market': {
         text: 'The table or JSON file has all plans of its states and years: base tax credits on it.',
       },
       out: { value: 'FILE', text: 'Only write the plans to this file, one per line (NDJSON).' },
-      'dry-run': { text: 'Only print which plans --replace would create and change, and what differs.' },
-      overwrite: { text: 'With --replace and a table, also change plans that somebody else has changed.' },
+      'dry-run': { text: 'Only show what --replace would create and change.' },
+      overwrite: { text: 'With --replace and a table, also update plans that someone else has changed.' },
       'remove-missing': {
-        text: 'With --replace and a table, remove services and rates that it lacks from its plans.',
+        text: 'With --replace and a table, remove the services and rates that it does not list.',
       },
-      'confirm-values': { text: 'Import values that were named as implausible, such as a rate of 0.' },
-      strict: { text: 'Import nothing if a cell of a table cannot be read.' },
-      'plan-in-every-row': { text: 'Refuse a table with rows that do not name their plan.' },
+      'confirm-values': { text: 'Import values that were flagged as implausible, such as a rate of 0.' },
+      strict: { text: 'Import nothing if a table has an unreadable cell.' },
+      'plan-in-every-row': { text: 'Reject a table that has rows without a plan ID.' },
+      wait: waitOption,
       ...apiOptions,
     },
-    exitCodes: '1 if anything was not imported, 130 if interrupted.',
+    exitCodes: '1 if anything was not imported or --wait gave up; 130 if interrupted.',
     examples: [
       'import plans.ndjson',
       'import plans.xlsx --dry-run',
@@ -62,7 +63,7 @@ export const importPlans = defineCommand(
       throw new CliError('Give --extract or --whole-market, not both.');
     const paths = file === '-' ? [] : operands.map(userPath);
     for (const each of paths) requireFile(each);
-    return await runImport(paths, {
+    const options = {
       instance,
       api: openApi(values, instance, env),
       states: readStates(values.state),
@@ -78,7 +79,9 @@ export const importPlans = defineCommand(
       planInEveryRow: values['plan-in-every-row'],
       extract: values.extract,
       wholeMarket: values['whole-market'],
-    });
+    };
+    const usual = process.stderr.isTTY ? 'quotes' : 'stored';
+    return await runImport(paths, options, values.wait ? 'search' : usual);
   },
 );
 

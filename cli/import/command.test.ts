@@ -72,6 +72,11 @@ const api = Bun.serve({
     }
     // Like a version without market declarations.
     if (pathname.startsWith('/v1/markets/')) return Response.json({}, { status: 404 });
+    const [, current] = /^\/v1\/plans\/([^/]+)$/.exec(pathname) ?? [];
+    if (current !== undefined) {
+      const found = stored().find(({ plan }) => plan === decodeURIComponent(current));
+      return new Response(found?.body ?? '{}', { status: found === undefined ? 404 : 200 });
+    }
     const [, plan = '', revision] = /^\/v1\/plans\/(.+)\/revisions(?:\/(\d+))?$/.exec(pathname) ?? [];
     if (plan !== '') {
       const revisions = history.get(decodeURIComponent(plan)) ?? [];
@@ -157,7 +162,7 @@ test('keeps conflicts with other plans as failures, and says why', async () => {
   const changed = { ...first, planCostShares: second.planCostShares };
   const { code, output } = await run(JSON.stringify(changed), '--replace');
   expect(output).toContain(`Line 1: These objectIds are already in use`);
-  expect(output).toContain('1 lines failed');
+  expect(output).toContain('1 line failed');
   expect(await Bun.file(`${file}.failed.ndjson`).json()).toMatchObject({ line: 1, status: 409 });
   expect([code, bodies()]).toEqual([1, [first, second]]);
 });
@@ -450,6 +455,28 @@ test('a rate table changes only the rates that it mentions', async () => {
     expect.stringContaining('keeps what the file lacks: rating area 1 (age 21)'),
   ]);
   expect(bodies()[0].premiums).toEqual([{ ratingArea: 1, counties: ['48201'], prices: { 0: 305, 21: 400 } }]);
+});
+
+test('says so if variant 01 keeps its rates while another variant gets new ones', async () => {
+  const rates = join(folder, 'rates.csv');
+  const importWith = async (copay: string, rate: number) => {
+    await Bun.write(rates, `plan,planYear,ratingArea,counties,age 0\nS-01,2026,1,48201,${rate}`);
+    return run(table.replace('\nP', '\nS-01').replace('$30\nQ', `${copay}\nS-04`), rates, '--replace');
+  };
+  await importWith('$30', 400);
+  expect((await importWith('ask us', 400)).output).not.toContain('keeps its old rates');
+  const { code, output } = await importWith('ask us', 420);
+  expect(output).toContain('S-01:2026 keeps its old rates, but its other variants get new ones: S-04.');
+  expect([code, output]).toEqual([1, expect.stringMatching(/^1 plan .*^1 cell could not be used/ms)]);
+  expect(await importWith('$30', 420)).toMatchObject({ code: 0 });
+  expect(bodies().map(({ premiums }) => premiums[0].prices[0])).toEqual([420, 420]);
+});
+
+test('plans that are known to be unchanged are counted, but not sent', async () => {
+  await run(table);
+  maxLines = 0;
+  const { code, output } = await run(table, '--replace');
+  expect([code, output]).toEqual([0, expect.stringMatching(/^2 plans .* 2 unchanged$/m)]);
 });
 
 test('says which premiums belong to no plan', async () => {

@@ -1,6 +1,6 @@
 import type { Plan } from '../../src/plan/types.ts';
 import { parsePlan } from './read-plans.ts';
-import type { Answer } from './sender.ts';
+import { type Answer, readRevision } from './sender.ts';
 
 /** A line that was refused, as it is in the file of failed lines. */
 export interface FailedLine extends Answer {
@@ -104,11 +104,6 @@ function withNewIds(plan: Plan, needs: Wish['needs']): Plan {
 
 function toText(plan: Plan, revision: number | undefined): string {
   return JSON.stringify(revision === undefined ? plan : { revision, plan });
-}
-
-/** Returns the revision that an answer has; undefined if the line failed. */
-function readRevision(answer: Answer | undefined): number | undefined {
-  return answer?.etag === undefined ? undefined : Number(answer.etag.replaceAll('"', ''));
 }
 
 /** Returns the objectId at a JSON pointer. No name on the way to one is escaped. */

@@ -1,3 +1,4 @@
+import { CliError } from '../../local/cli-error.ts';
 import { canonical } from '../../src/json/canonical.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { StoredPlans } from '../../src/plan-files/decide.ts';
@@ -49,6 +50,17 @@ export class ExportedPlans implements StoredPlans {
     return { revision: stored.revision, isSame: plan !== undefined && stored.hash === hash(plan) };
   }
 
+  async findSame(plan: Plan) {
+    try {
+      const found = await this.find(plan.objectId, plan);
+      return found?.isSame ? found.revision : undefined;
+    } catch (error) {
+      // A token that may only write can still import.
+      if (error instanceof CliError) return undefined;
+      throw error;
+    }
+  }
+
   async findAny(objectIds: readonly string[]) {
     const plans = await this.#load();
     return objectIds.find((objectId) => plans.has(objectId));
@@ -84,7 +96,8 @@ export class ExportedPlans implements StoredPlans {
       const summary = plan._org === this.#org ? summarize(plan) : undefined;
       plans.set(plan.objectId, {
         revision,
-        hash: hash(plan),
+        // An export has each plan in its canonical form.
+        hash: Bun.hash(line.subarray(line.indexOf(openingBrace, 1), -1)),
         series: toSeries(plan),
         summary,
         isFound: false,
@@ -93,6 +106,8 @@ export class ExportedPlans implements StoredPlans {
     return plans;
   }
 }
+
+const openingBrace = 0x7b;
 
 const hash = (plan: Plan): number | bigint => Bun.hash(canonical(plan));
 

@@ -29,12 +29,12 @@ export async function importJson(paths: readonly string[], options: ImportOption
 }
 
 async function send(paths: readonly string[], options: ImportOptions): Promise<number> {
-  const declarations = options.wholeMarket ? await readDeclarations(paths[0], options.signal) : [];
+  const market = options.wholeMarket ? await readMarkets(paths[0], options) : undefined;
   const bar = new ProgressBar();
   const declarer = new Declarer(options.api, options.signal, bar);
   try {
-    for (const declaration of declarations) {
-      await declarer.withdraw(toWithdrawal(declaration.market));
+    for (const declaration of market?.declarations ?? []) {
+      if (!market?.isStored) await declarer.withdraw(toWithdrawal(declaration.market));
       declarer.add(declaration);
     }
     return await transfer(paths, options, bar, declarer);
@@ -45,21 +45,27 @@ async function send(paths: readonly string[], options: ImportOptions): Promise<n
 }
 
 /** Reads the whole file first, because a resumed import skips its beginning. */
-async function readDeclarations(path: string | undefined, signal: AbortSignal): Promise<Declaration[]> {
+async function readMarkets(
+  path: string | undefined,
+  { api, signal }: ImportOptions,
+): Promise<{ readonly declarations: readonly Declaration[]; readonly isStored: boolean }> {
   if (path === undefined) throw new CliError('--whole-market needs a file, not standard input.');
   const { readPlanLine } = await import('./read-plan-line.ts');
   const file = new PlanFile(openSource(path), 0, maxLineBytes);
   const declarations = new Declarations('whole');
+  const stored = new ExportedPlans(api, signal);
+  let isStored = true;
   const refuse = (reason: string) =>
     new CliError(`Nothing was imported, because the file cannot be a whole market. ${reason}`);
   for await (const { number, bytes } of file.lines()) {
     signal.throwIfAborted();
     const line = readPlanLine(bytes);
     if ('problem' in line) throw refuse(`Line ${number}: ${line.problem}`);
+    isStored &&= line.plan !== undefined && (await stored.findSame(line.plan)) !== undefined;
     if (line.plan === undefined) continue;
     if (declarations.addPlan(line.plan) === undefined && countsTowardBenchmark(findKind(line.plan)))
       throw refuse(`Line ${number}: The plan has no state or planYear.`);
   }
   if (file.isCut) throw refuse('It is an incomplete export.');
-  return [...declarations.list()];
+  return { declarations: [...declarations.list()], isStored };
 }

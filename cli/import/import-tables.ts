@@ -11,7 +11,7 @@ import { ExportedPlans } from './exported-plans.ts';
 import { toLines, writeLines } from './lines.ts';
 import type { ImportOptions } from './options.ts';
 import { Report } from './report.ts';
-import { transfer } from './transfer.ts';
+import { type ConvertedTable, transfer } from './transfer.ts';
 
 /** Prints, writes or sends the plans of tables. Returns the exit code. */
 export async function importTables(
@@ -23,6 +23,7 @@ export async function importTables(
   const org = options.org ?? readClaim(await api.newToken().catch(suggestOrg), 'org');
   const stored = new ExportedPlans(api, signal, org);
   const mayReplace = out === undefined && (options.replace || options.dryRun);
+  let total: number | undefined;
   const reading: StepOptions = {
     org,
     states,
@@ -31,8 +32,13 @@ export async function importTables(
     isConfirmed: options.confirmValues ?? false,
     stored: out === undefined ? stored : undefined,
     rules: mayReplace ? await readRules(options) : undefined,
+    onTotal(plans) {
+      total = plans;
+    },
   };
   const bar = new ProgressBar();
+  if (options.search !== undefined && out === undefined && !options.dryRun)
+    bar.at({ done: 0, total: undefined, text: 'Reading the files …' });
   const report = new Report(`${paths[0]}.unreadable.ndjson`, bar, !options.dryRun);
   const read = () => report.watch(readSteps(files, reading));
   let code = 0;
@@ -48,7 +54,7 @@ export async function importTables(
       code = await unlessAborted(signal, printComparisons(compareSteps(read()), stored));
     } else {
       const conversion = JSON.stringify([org, [...(states ?? [])], reading.isConfirmed, reading.rules]);
-      code = await send(read(), conversion, paths, options, bar);
+      code = await send(read(), { conversion, total: () => total }, paths, options, bar);
     }
   } finally {
     report.end();
@@ -59,7 +65,7 @@ export async function importTables(
 
 async function send(
   steps: AsyncIterable<Step>,
-  conversion: string,
+  table: Omit<ConvertedTable, 'decisions'>,
   paths: readonly string[],
   options: ImportOptions,
   bar: ProgressBar,
@@ -73,7 +79,7 @@ async function send(
     }
   }
   try {
-    return await transfer(paths, options, bar, declarer, { decisions: decisions(), conversion });
+    return await transfer(paths, options, bar, declarer, { ...table, decisions: decisions() });
   } finally {
     declarer.warnIfWithdrawn();
   }

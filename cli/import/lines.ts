@@ -1,27 +1,35 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
+import { setImmediate } from 'node:timers/promises';
 import { CliError } from '../../local/cli-error.ts';
 import type { Line } from '../../src/json/lines.ts';
 import { type Decision, isWritten } from '../../src/plan-files/decide.ts';
 import { writeWhole } from '../write-whole.ts';
-import { endLine, maxLineBytes } from './sender.ts';
+import { endLine, type ImportLine, maxLineBytes } from './sender.ts';
 
 /**
- * Yields the plans to write as lines for the API.
+ * Yields the plans to write as lines for the API. Those that are known to be stored come with their answer instead.
  *
  * @param offset the number of decisions that were carried out before an interruption
  */
 export async function* toLines(
   decisions: AsyncIterable<Decision>,
   offset = 0,
-): AsyncGenerator<Line, void, undefined> {
+): AsyncGenerator<ImportLine, void, undefined> {
   let end = -offset;
   for await (const decision of decisions) {
-    const { plan, revision } = decision;
+    const { kind, objectId, plan, revision } = decision;
     end++;
     // Positions can shift between runs, so whatever is known to differ from the store is never skipped.
     const isDue = end > 0 || (revision !== undefined && isWritten(decision));
     if (plan === undefined || !isDue) continue;
+    if (kind === 'unchanged' && revision !== undefined) {
+      const answer = { objectId, status: 200, etag: `"${revision}"`, outcome: kind };
+      yield { number: end, bytes: undefined, end, answer };
+      // Nothing else waits here, so Ctrl-C and the progress bar would not get a turn.
+      await setImmediate();
+      continue;
+    }
     const value = revision === undefined ? plan : { revision, plan };
     yield { number: end, bytes: Buffer.from(JSON.stringify(value)), end };
   }

@@ -1,11 +1,14 @@
 import type { Instance } from '../../local/instance.ts';
 import type { Api } from './api.ts';
+import type { SearchProgress } from './search-progress.ts';
 
-/** What an import needs besides its files. The optional properties are the options of the command `import`. */
+/** What an import needs besides its files. Most properties are options of the command `import`. */
 export interface ImportOptions {
   readonly instance: Instance;
   readonly api: Api;
   readonly signal: AbortSignal;
+  /** Follows the stored plans. Without it, nothing asks how far search is. */
+  readonly search?: SearchProgress | undefined;
   readonly states?: ReadonlySet<string> | undefined;
   readonly org?: string | undefined;
   /** An absolute path. */

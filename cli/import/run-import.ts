@@ -1,14 +1,42 @@
+import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { openFiles } from '../../src/plan-files/layouts.ts';
 import { importJson } from './import-json.ts';
 import { importTables } from './import-tables.ts';
 import type { ImportOptions } from './options.ts';
+import { SearchProgress } from './search-progress.ts';
+
+export const waitOption = {
+  text: 'Also wait until the plans are searchable. Gives up after a minute without progress.',
+};
 
 /**
  * Imports files, and prints what happens. Returns the exit code.
  *
  * @param paths absolute; none for standard input. Reports are written next to the first
+ * @param until `stored`, for scripts, says nothing about search. `quotes` ends as early, but shows how far search is
  */
-export async function runImport(paths: readonly string[], options: ImportOptions): Promise<number> {
+export async function runImport(
+  paths: readonly string[],
+  options: ImportOptions,
+  until: 'stored' | 'quotes' | 'search',
+): Promise<number> {
+  if (until === 'stored') return await importFiles(paths, options);
+  const search = new SearchProgress(options.api, options.signal);
+  const code = await importFiles(paths, { ...options, search });
+  if (search.token === undefined || search.stored === 0) return code;
+  const bar = new ProgressBar();
+  try {
+    // Quotes read plans that are not indexed yet from the store.
+    bar.say('Quotes now include the stored plans.');
+    if (until === 'search') return (await search.wait(bar)) ? code : 1;
+    await search.report(bar);
+    return code;
+  } finally {
+    bar.end();
+  }
+}
+
+async function importFiles(paths: readonly string[], options: ImportOptions): Promise<number> {
   const files = await openFiles(paths.map((path) => Bun.file(path)));
   return files === undefined ? await importJson(paths, options) : await importTables(files, paths, options);
 }

@@ -97,7 +97,7 @@ test('a token that expires is renewed, and a line that is too long fails in its 
     newToken: async () => `t${received.length}`,
   });
   expect([received, statuses, sender.token]).toEqual([
-    ['Bearer t0 1\n3\n', 'Bearer t1 3\n'],
+    ['Bearer t0 1\n\n3\n', 'Bearer t1 \n3\n'],
     [201, 413, 200],
     '10',
   ]);

@@ -2,13 +2,24 @@ import type { Line } from '../../src/json/lines.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 
-/** The answer to one line: from the API, or from the sender if the line is too long to be sent. */
+/** The answer to one line: from the API, or from the command if the line is not sent. */
 export interface Answer {
+  readonly objectId?: string;
   readonly status: number;
   readonly etag?: string;
   readonly outcome?: 'created' | 'replaced' | 'deleted' | 'unchanged';
-  /** A proxy may leave out members. */
+  /** A proxy may leave out properties. */
   readonly problem?: Partial<components['schemas']['Problem']>;
+}
+
+/** A line without bytes is not sent: it has its answer already, or is too long. */
+export interface ImportLine extends Line {
+  readonly answer?: Answer;
+}
+
+/** Returns the revision that an answer has; undefined if the line failed or deleted its plan. */
+export function readRevision(answer: Answer | undefined): number | undefined {
+  return answer?.etag === undefined ? undefined : Number(answer.etag.replaceAll('"', ''));
 }
 
 export interface Target {
@@ -31,14 +42,22 @@ export const maxLineBytes = 8 * 1_048_576;
 const maxPending = 1_000;
 const maxPendingBytes = 4 * 1_048_576;
 
+const tooLong: Answer = {
+  status: 413,
+  problem: {
+    title: 'Request body too large',
+    detail: `The line is longer than ${maxLineBytes / 1_048_576} MiB and was not sent.`,
+  },
+};
+
 /**
  * Sends lines in sessions of one request each, and reports every answer in order. It keeps the unanswered lines, so
  * that the next session can send them again if one breaks.
  */
 export class Sender {
-  readonly #lines: AsyncIterator<Line>;
+  readonly #lines: AsyncIterator<ImportLine>;
   readonly #onAnswer: (line: Line, answer: Answer) => void;
-  readonly #pending: Line[] = [];
+  readonly #pending: ImportLine[] = [];
   /** Number of lines that were answered. */
   answered = 0;
   /** The `Change-Token` that covers all writes, once the API has returned it. */
@@ -52,7 +71,7 @@ export class Sender {
   #failure: { readonly error: unknown } | undefined;
 
   /** @param lines by ascending number */
-  constructor(lines: AsyncIterator<Line>, onAnswer: (line: Line, answer: Answer) => void) {
+  constructor(lines: AsyncIterator<ImportLine>, onAnswer: (line: Line, answer: Answer) => void) {
     this.#lines = lines;
     this.#onAnswer = onAnswer;
   }
@@ -122,11 +141,12 @@ export class Sender {
     return { kind: 'broken', detail: 'the response ended before all lines were answered' };
   }
 
-  /** Completes the leading lines that are too long to be sent. */
+  /** Completes the leading lines that are not sent. */
   #completeUnsent(): void {
     while (this.#pending[0] !== undefined && this.#pending[0].bytes === undefined) {
-      const detail = `The line is longer than ${maxLineBytes} bytes, and was not sent.`;
-      this.#complete({ status: 413, problem: { title: 'Request body too large', detail } });
+      const { answer = tooLong } = this.#pending[0];
+      this.keepToken(readRevision(answer)?.toString());
+      this.#complete(answer);
     }
   }
 
@@ -154,11 +174,12 @@ export class Sender {
               const next = this.#pending.find(({ number }) => number > sentUpTo);
               if (next !== undefined) {
                 sentUpTo = next.number;
-                const { bytes } = next;
-                if (bytes !== undefined) return ifOpen(() => controller.enqueue(endLine(bytes)));
                 this.#completeUnsent();
-              } else if (this.#sourceEnded) return ifOpen(() => controller.close());
-              else if (this.#hasRoom()) await this.#read();
+                // The API skips a blank line, but sees that the import has not stalled.
+                return ifOpen(() => controller.enqueue(endLine(next.bytes ?? new Uint8Array())));
+              }
+              if (this.#sourceEnded) return ifOpen(() => controller.close());
+              if (this.#hasRoom()) await this.#read();
               else await this.#changed.promise;
             }
           } catch (error) {

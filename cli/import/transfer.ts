@@ -1,9 +1,9 @@
 import { statSync } from 'node:fs';
-import type { Instance } from '../../local/instance.ts';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { type Line, readLines } from '../../src/json/lines.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import type { Decision } from '../../src/plan-files/decide.ts';
+import { count } from '../../src/plan-files/declarations.ts';
 import { userPath } from '../user-path.ts';
 import type { Declarer } from './declarer.ts';
 import { resolveExchanges } from './exchange.ts';
@@ -14,21 +14,26 @@ import type { ImportOptions } from './options.ts';
 import { openSource, PlanFile, warnIfCut } from './read-plans.ts';
 import { type Connection, sendAll } from './send-all.ts';
 import { type Answer, maxLineBytes, Sender } from './sender.ts';
+import { TimeLeft } from './time-left.ts';
 
 const saveEveryMs = 1_000;
 
 type Transfer = ReturnType<typeof openTransfer>;
 
 /** The plans of tables. */
-interface ConvertedTable {
+export interface ConvertedTable {
   readonly decisions: AsyncIterable<Decision>;
   /** What the plans depend on besides the files. */
   readonly conversion: string;
+  /** Returns how many decisions there will be; undefined if that is not known, or not yet. */
+  readonly total: () => number | undefined;
 }
+
+const countAnswers = ({ outcomes }: Position): number => Object.values(outcomes).reduce((a, b) => a + b, 0);
 
 /** Opens an import with its progress. Without a path, it reads standard input. */
 function openTransfer(
-  instance: Instance,
+  { instance, search }: ImportOptions,
   paths: readonly string[],
   target: { readonly url: string; readonly existing: 'keep' | 'replace' },
   bar: ProgressBar,
@@ -43,17 +48,28 @@ function openTransfer(
     begin.failedBytes,
     table !== undefined,
   );
-  const total = path === undefined || table !== undefined ? undefined : statSync(path).size;
+  const size = path === undefined ? undefined : statSync(path).size;
+  if (search !== undefined) search.stored = countAnswers(begin) - (begin.outcomes['failed'] ?? 0);
   if (begin.lines > 0) bar.say(`Resuming after line ${begin.lines}.`);
 
+  const unit = table === undefined ? 'line' : 'plan';
   let position: Position = begin;
   const beganMs = performance.now();
   let savedAtMs = beganMs;
   const describe = (): string => {
-    const { lines, outcomes } = position;
-    const rate = Math.round(((lines - begin.lines) * 1_000) / Math.max(performance.now() - beganMs, 1));
+    const { outcomes } = position;
+    // Plans of a table that are kept have a number, but no answer.
+    const done = table === undefined ? position.lines : countAnswers(position);
+    const rate = Math.round(
+      ((position.lines - begin.lines) * 1_000) / Math.max(performance.now() - beganMs, 1),
+    );
     const counts = Object.entries(outcomes).map(([outcome, count]) => `${count} ${outcome}`);
-    return [`${lines} ${table === undefined ? 'lines' : 'plans'}`, `${rate}/s`, ...counts].join('  ');
+    return [`${done} ${done === 1 ? unit : `${unit}s`}`, `${rate}/s`, ...counts].join('  ');
+  };
+  const timeLeft = new TimeLeft();
+  const showProgress = (): void => {
+    const [done, total] = table === undefined ? [plans.readBytes, size] : [position.offset, table.total()];
+    bar.at({ done, total, text: search?.describe(timeLeft.describe(done, total)) ?? describe() });
   };
   const onAnswer = (line: Line, answer: Answer): void => {
     const number = begin.lines + line.number;
@@ -65,7 +81,8 @@ function openTransfer(
       failedBytes: failures.bytes,
       outcomes: { ...position.outcomes, [outcome]: (position.outcomes[outcome] ?? 0) + 1 },
     };
-    bar.at({ done: plans.readBytes, total, text: describe() });
+    search?.add(answer);
+    showProgress();
     if (performance.now() - savedAtMs < saveEveryMs) return;
     savedAtMs = performance.now();
     journal?.save(position);
@@ -73,6 +90,7 @@ function openTransfer(
   const plans = new PlanFile(openSource(path), begin.offset, maxLineBytes);
   return {
     isResumable: journal !== undefined,
+    unit,
     failures,
     plans,
     sender: new Sender(
@@ -80,11 +98,12 @@ function openTransfer(
       onAnswer,
     ),
     position: () => position,
-    /** Counts lines that had failed, and then had these outcomes. */
-    recount(resolved: readonly string[]): void {
+    /** Counts lines that had failed, and then had these answers. */
+    recount(resolved: readonly Answer[]): void {
       const { failed = 0, ...others } = position.outcomes;
       const outcomes: Record<string, number> = others;
-      for (const outcome of resolved) outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
+      for (const { outcome = 'failed' } of resolved) outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
+      for (const answer of resolved) search?.add(answer);
       const left = failed - resolved.length;
       position = {
         ...position,
@@ -105,13 +124,14 @@ function openTransfer(
 /** Sends all plans, then the declarations, and says what failed. Returns the exit code. */
 export async function transfer(
   paths: readonly string[],
-  { instance, api, signal, replace }: ImportOptions,
+  options: ImportOptions,
   bar: ProgressBar,
   declarer: Declarer,
   table?: ConvertedTable,
 ): Promise<number> {
+  const { api, signal, replace, search } = options;
   const target = { url: api.url, existing: replace ? 'replace' : 'keep' } as const;
-  const opened = openTransfer(instance, paths, target, bar, table);
+  const opened = openTransfer(options, paths, target, bar, table);
   const { sender, failures, plans, position, close } = opened;
   const connection: Connection = {
     ...api,
@@ -119,11 +139,14 @@ export async function transfer(
     target: { ...target, isStrict: table !== undefined },
     say: (text) => bar.say(text),
   };
+  const sent = new AbortController();
+  void search?.follow(sent.signal);
   let finished = false;
   try {
     finished = await sendAll(sender, connection);
     if (finished && replace) finished = await resolveFailed(opened, connection);
   } finally {
+    sent.abort();
     close(finished);
   }
   if (!finished) {
@@ -132,11 +155,14 @@ export async function transfer(
   }
   await declarer.declareAll();
   sender.keepToken(declarer.token);
+  if (search !== undefined) search.token = sender.token;
   if (sender.token !== undefined && position().lines > 0)
-    console.error(`To find these plans at once, send the header Change-Token: ${sender.token}.`);
+    console.error(
+      `To include these plans in a search right away, send the header Change-Token: ${sender.token}.`,
+    );
   const { failed = 0 } = position().outcomes;
   for (const reason of failures.reasons) console.error(toPrintable(reason));
-  if (failed > 0) console.error(`${failed} lines failed. See ${failures.path}.`);
+  if (failed > 0) console.error(`${count(failed, opened.unit)} failed. See ${failures.path}.`);
   return warnIfCut(plans) || failed > 0 ? 1 : 0;
 }
 
@@ -160,6 +186,6 @@ async function resolveFailed(
   if (answers.size === 0) return finished;
   const known = failed.map((line) => ({ ...line, ...answers.get(line.line), line: line.line }));
   failures.replace(known.filter(({ outcome }) => outcome === undefined));
-  recount(known.flatMap(({ outcome }) => outcome ?? []));
+  recount(known.filter(({ outcome }) => outcome !== undefined));
   return finished;
 }

@@ -1,4 +1,5 @@
 import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
+import { count } from '../../src/plan-files/declarations.ts';
 import type { UnreadableCell } from '../../src/plan-files/sheets/row.ts';
 import { describe } from '../../src/plan-files/sheets/unreadable.ts';
 
@@ -34,7 +35,7 @@ export class UnreadableCells {
   describe(): readonly string[] {
     if (this.count === 0) return [];
     const shown = [...this.#new, ...this.#old].slice(0, maxShown).map(describe);
-    shown.push(`${this.count} cells could not be used. See ${this.path}.`);
+    shown.push(`${count(this.count, 'cell')} could not be used. See ${this.path}.`);
     if (this.#hasImplausible) shown.push('If the implausible values are correct, add --confirm-values.');
     return shown;
   }

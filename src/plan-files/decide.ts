@@ -14,6 +14,11 @@ export interface StoredPlans {
     objectId: string,
     plan: Plan | undefined,
   ): Promise<{ readonly revision: number; readonly isSame: boolean } | undefined>;
+  /**
+   * Returns the revision of a stored plan that is the same as this one; undefined if there is none, or the caller may not
+   * read it. Absent where that would take too long.
+   */
+  findSame?(plan: Plan): Promise<number | undefined>;
   /** Returns the id of one of these plans that is stored; undefined if none is. */
   findAny(objectIds: readonly string[]): Promise<string | undefined>;
   /** Lists the organization's plans. Absent where that would take too long. */
@@ -70,16 +75,36 @@ function listWithZeros({ objectId, id, planYear }: StatedPlan): readonly string[
   return Array.from({ length: maxZeros }, (_, index) => org + '0'.repeat(index + 1) + end);
 }
 
-/** Decides about a plan that is only written if it is new. */
-export async function decideNew(stated: StatedPlan, stored: StoredPlans | undefined): Promise<Decision> {
+/**
+ * Decides about a plan that is only written if it is new.
+ *
+ * @param compares whether to find out if it is stored already, rather than leave that to the API
+ */
+export async function decideNew(
+  stated: StatedPlan,
+  stored: StoredPlans | undefined,
+  compares: boolean,
+): Promise<Decision> {
+  const { objectId } = stated;
   const { plan, cells } = stated.convert();
-  const same = stated.revision === undefined ? undefined : await findUnedited(stated, plan, stored);
-  if (same !== undefined) {
-    const { objectId } = stated;
-    return { objectId, label: toLabel(objectId, same), kind: 'unchanged', plan: same, cells: [], notes: [] };
+  if (compares && plan !== undefined) {
+    const revision = await stored?.findSame?.(plan);
+    if (revision !== undefined)
+      return {
+        objectId,
+        label: toLabel(objectId, plan),
+        kind: 'unchanged',
+        plan,
+        revision,
+        cells,
+        notes: [],
+      };
   }
+  const same = stated.revision === undefined ? undefined : await findUnedited(stated, plan, stored);
+  if (same !== undefined)
+    return { objectId, label: toLabel(objectId, same), kind: 'unchanged', plan: same, cells: [], notes: [] };
   const decision = await toNew(stated, plan, cells, stored);
-  if (plan !== undefined || (await stored?.find(stated.objectId, plan)) === undefined) return decision;
+  if (plan !== undefined || (await stored?.find(objectId, plan)) === undefined) return decision;
   // A new plan would need more columns than this one.
   return { ...decision, kind: 'kept', cells: [], notes: [{ text: 'already stored', remedy: 'replace' }] };
 }

@@ -13,6 +13,7 @@ import {
 } from './declarations.ts';
 import type { Finding, Item, MarketFact, ReadOptions } from './layout.ts';
 import type { PlanFiles } from './layouts.ts';
+import { SplitVariants } from './split-variants.ts';
 import type { StatedPlan } from './stated-plan.ts';
 
 export type Step =
@@ -31,6 +32,8 @@ export interface StepOptions extends Pick<ReadOptions, 'org' | 'states' | 'needs
   readonly stored: StoredPlans | undefined;
   /** How to change stored plans; undefined if they stay as they are. */
   readonly rules: Rules | undefined;
+  /** Learns how many plans there are, if the files list them first. */
+  readonly onTotal?: (plans: number) => void;
 }
 
 /** A decision may take requests, and browsers have six connections to a server. */
@@ -50,13 +53,17 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
   });
   const declarations = new Declarations(scope);
   const withdrawn = new Set<MarketName>();
+  const splitVariants = new SplitVariants();
   const unplaced: string[] = [];
-  const totals = { facts: 0, plans: 0, withPremiums: 0, counties: new Set<string>() };
+  const totals = { facts: 0, listed: 0, plans: 0, withPremiums: 0, counties: new Set<string>() };
 
   for await (const item of decideAll(items, options)) {
     if (isFact(item)) {
       totals.facts++;
       declarations.addFact(org, item);
+      if (item.kind !== 'listing') continue;
+      totals.listed += item.plans.length;
+      options.onTotal?.(totals.listed);
       continue;
     }
     if (item.kind !== 'decision') {
@@ -75,6 +82,7 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
     }
     for (const remark of decision.remarks ?? [])
       yield { kind: 'note', text: `${decision.label}: ${remark}.` };
+    splitVariants.add(decision);
     totals.plans++;
     if (decision.plan?.premiums?.length) {
       totals.withPremiums++;
@@ -83,6 +91,7 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
     yield item;
   }
 
+  yield* splitVariants.list();
   if (states !== undefined && totals.plans + totals.facts === 0)
     yield { kind: 'gap', text: `The files have no plans for ${[...states].join(', ')}.` };
   if (totals.withPremiums > 0) {
@@ -112,13 +121,17 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
 const isFact = (item: Step | MarketFact): item is MarketFact =>
   item.kind === 'listing' || item.kind === 'zip-counties' || item.kind === 'renewals';
 
-function decidePlan(plan: StatedPlan, { stored, rules, isConfirmed }: StepOptions): Promise<Decision> {
+function decidePlan(
+  plan: StatedPlan,
+  { stored, rules, isConfirmed }: StepOptions,
+  compares = false,
+): Promise<Decision> {
   const stated: StatedPlan = {
     ...plan,
     convert: (former, removesMissing) => plan.convert(former, removesMissing, isConfirmed),
   };
   return stored === undefined || rules === undefined
-    ? decideNew(stated, stored)
+    ? decideNew(stated, stored, compares)
     : decide(stated, stored, rules);
 }
 
@@ -127,9 +140,12 @@ async function* decideAll(
   items: AsyncIterable<Item>,
   options: StepOptions,
 ): AsyncGenerator<Step | MarketFact> {
+  // A market must not be withdrawn for plans that are stored already. Other imports need not read the stored plans.
+  let hasMarkets = options.scope === 'whole';
   const toStep = async (item: Item): Promise<Step | MarketFact> => {
+    if (item.kind === 'listing') hasMarkets = true;
     if (item.kind !== 'plan') return item;
-    return { kind: 'decision', decision: await decidePlan(item.plan, options) };
+    return { kind: 'decision', decision: await decidePlan(item.plan, options, hasMarkets) };
   };
   let group: Item[] = [];
   for await (const item of items) {

@@ -11,9 +11,9 @@ setDefaultTimeout(60_000);
 const marketPath = '/v1/markets/TX/2027';
 
 /** A new organization with its own folder. */
-async function openOrg() {
+async function openOrg(scope?: string) {
   const folder = makeFolder();
-  const bearer = await token({ org: `${unique()}.example` });
+  const bearer = await token({ org: `${unique()}.example`, ...(scope && { scope }) });
   const headers = { authorization: `Bearer ${bearer}` };
   return {
     folder,
@@ -33,6 +33,19 @@ async function openOrg() {
     },
     get: (path: string, more = {}) => call('GET', path, { headers: { ...headers, ...more } }),
   };
+}
+
+/** Sends a request on to the API. */
+async function forward(request: Request, changeBody = (text: string) => text) {
+  const { pathname, search } = new URL(request.url);
+  const headers = [...request.headers].filter(([name]) => ['authorization', 'content-type'].includes(name));
+  const body = changeBody(await request.text());
+  const response = await fetch(api + pathname + search, {
+    method: request.method,
+    headers,
+    body: body || undefined,
+  });
+  return { body, response: new Response((await response.text()) || null, { status: response.status }) };
 }
 
 const files = makeMarketFiles([500, 520, 540]);
@@ -55,6 +68,32 @@ test('the token of an import finds its plans', async () => {
   expect(items).toHaveLength(3);
 });
 
+test('unchanged files leave the benchmark in place, also as JSON', async () => {
+  const org = await openOrg();
+  await org.import(files);
+  const out = join(org.folder, 'out.ndjson');
+  await org.import(files, ['--out', out]);
+  const declared: number[] = [];
+  using proxy = Bun.serve({
+    hostname: '127.0.0.1',
+    port: 0,
+    async fetch(request) {
+      const { response, body } = await forward(request);
+      if (request.method === 'PATCH') declared.push(JSON.parse(body).benchmarkPlans.length);
+      return response;
+    },
+  });
+  await org.import(files, [], proxy.url.origin);
+  await org.import(files, ['--replace'], proxy.url.origin);
+  await org.import({ 'plans.ndjson': await Bun.file(out).text() }, ['--whole-market'], proxy.url.origin);
+  expect(declared).toEqual([1, 1, 1]);
+});
+
+test('a token that may only write imports CMS files', async () => {
+  const org = await openOrg('plans:write');
+  expect(await org.import(files)).toMatchObject({ code: 0, errors: expect.stringContaining('3 created') });
+});
+
 test('an interrupted import leaves no benchmark, rather than one from half of the new rates', async () => {
   const org = await openOrg();
   await org.import(files);
@@ -63,15 +102,9 @@ test('an interrupted import leaves no benchmark, rather than one from half of th
     hostname: '127.0.0.1',
     port: 0,
     async fetch(request) {
-      const { pathname, search } = new URL(request.url);
-      const headers = Object.fromEntries(
-        [...request.headers].filter(([name]) => ['authorization', 'content-type'].includes(name)),
-      );
-      const text = await request.text();
-      const isImport = pathname === '/v1/imports';
-      const body = isImport ? text.split('\n')[0] : text || undefined;
-      const response = await fetch(api + pathname + search, { method: request.method, headers, body });
-      return new Response((await response.text()) || null, { status: isImport ? 403 : response.status });
+      if (new URL(request.url).pathname !== '/v1/imports') return (await forward(request)).response;
+      await forward(request, (text) => text.split('\n')[0]);
+      return new Response(null, { status: 403 });
     },
   });
   const raised = makeMarketFiles([600, 620, 640]);

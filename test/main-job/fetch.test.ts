@@ -119,9 +119,9 @@ test.each([
 });
 
 test('one state replaces the examples and gives a tax credit, also without the optional files', async () => {
-  const { code, errors } = await runFetch(['2027', '--state', 'TX']);
+  const { code, errors } = await runFetch(['2027', '--state', 'TX', '--wait']);
   expect(errors).toContain('Without this file, plans get no link to their provider directory.');
-  expect(errors).toMatch(/Removed \d+ example plans.*\n2 plans are searchable\.\n$/s);
+  expect(errors).toMatch(/Removed \d+ example plans.*\nQuotes now include.*\nSearch has caught up\.\n$/s);
   expect(code).toBe(0);
   expect(await listIds()).toEqual([`${org}:11111TX0010001-01:2027`, `${org}:11111TX0010002-01:2027`]);
   expect(await quote()).toMatchObject({ subsidy: { status: 'estimated' }, total: 2 });
@@ -129,7 +129,7 @@ test('one state replaces the examples and gives a tax credit, also without the o
 
 test('run again, it downloads only a corrected file, updates the stored plans, and adds the other states', async () => {
   publishRates(410);
-  const { code } = await runFetch(['2027']);
+  const { code } = await runFetch(['2027', '--wait']);
   expect([code, server.statuses]).toEqual([0, [304, 304, 200, 304, 304, 404, 404, 304]]);
   expect(await quote()).toMatchObject({ items: [{ premium: 410 }, { premium: 410 }] });
   expect(await listIds()).toHaveLength(3);

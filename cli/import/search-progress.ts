@@ -1,0 +1,123 @@
+import { CliError } from '../../local/cli-error.ts';
+import type { ProgressBar } from '../../src/commands/progress-bar.ts';
+import { delay } from '../../src/lib/delay.ts';
+import { toPlanPath } from '../../src/plan-files/revisions.ts';
+import type { components } from '../../src/routes/generated/types.ts';
+import { type Api, get } from './api.ts';
+import { type Answer, readRevision } from './sender.ts';
+import { TimeLeft } from './time-left.ts';
+
+const followEveryMs = 5_000;
+const usualStandstillMs = 60_000;
+
+const format = (count: number) => count.toLocaleString('en-US');
+
+/** Follows the stored plans of an import into the search index. */
+export class SearchProgress {
+  readonly #api: Api;
+  readonly #signal: AbortSignal;
+  /** The plans that are not known to be searchable. */
+  readonly #pending: { readonly objectId: string; readonly revision: number }[] = [];
+  /** Includes the plans that were stored before an interruption. */
+  stored = 0;
+  /** The `Change-Token` that covers the import, once it is complete. */
+  token: string | undefined;
+
+  constructor(api: Api, signal: AbortSignal) {
+    this.#api = api;
+    this.#signal = signal;
+  }
+
+  add(answer: Answer): void {
+    if (answer.outcome === undefined) return;
+    this.stored++;
+    const { objectId } = answer;
+    const revision = readRevision(answer);
+    if (objectId !== undefined && revision !== undefined) this.#pending.push({ objectId, revision });
+  }
+
+  get #searchable(): number {
+    return this.stored - this.#pending.length;
+  }
+
+  describe(timeLeft?: string): string {
+    const counts = `${format(this.stored)} stored, ${format(this.#searchable)} searchable`;
+    return timeLeft === undefined ? counts : `${counts}, ${timeLeft}`;
+  }
+
+  /** Keeps the count up to date until `ended` is aborted. */
+  async follow(ended: AbortSignal): Promise<void> {
+    await delay(followEveryMs, ended);
+    while (!ended.aborted) {
+      // The import itself retries and reports what is wrong with the API.
+      await this.#update().catch(() => {});
+      await delay(followEveryMs, ended);
+    }
+  }
+
+  /** Gives search a few seconds, and says how far it is. */
+  async report(bar: ProgressBar): Promise<void> {
+    try {
+      if (await this.#hasCaughtUp(bar)) return;
+      await this.#update();
+      bar.say(
+        `Search is still catching up: about ${format(this.#searchable)} of ${format(this.stored)} plans are ` +
+          'searchable. It continues in the background; with --wait, this command waits for it.',
+      );
+    } catch (error) {
+      if (!(error instanceof CliError)) throw error;
+      bar.say(`The progress of search is unknown: ${error.message}`);
+    }
+  }
+
+  /** Waits until searches see the whole import. Returns false, and says why, if it gives up. */
+  async wait(bar: ProgressBar, maxStandstillMs = usualStandstillMs): Promise<boolean> {
+    const timeLeft = new TimeLeft();
+    let last = { done: this.#searchable, atMs: performance.now() };
+    let reason: string;
+    do {
+      try {
+        if (await this.#hasCaughtUp(bar)) return true;
+        await this.#update();
+        reason = 'GET /v1/pipeline shows an operator why.';
+      } catch (error) {
+        if (!(error instanceof CliError)) throw error;
+        reason = error.message;
+      }
+      const done = this.#searchable;
+      if (done > last.done) last = { done, atMs: performance.now() };
+      bar.at({ done, total: this.stored, text: this.describe(timeLeft.describe(done, this.stored)) });
+      await delay(1_000, this.#signal);
+    } while (performance.now() - last.atMs < maxStandstillMs);
+    bar.say(`Stopped waiting, because search makes no progress (${this.describe()}). ${reason}`);
+    return false;
+  }
+
+  /** The API waits for the token for a few seconds. */
+  async #hasCaughtUp(bar: ProgressBar): Promise<boolean> {
+    const headers = { 'change-token': this.token ?? '' };
+    const { ok } = await get(this.#api, '/v1/plans?limit=1', this.#signal, [429, 503], headers);
+    if (ok) bar.say('Search has caught up.');
+    return ok;
+  }
+
+  /** Plans are indexed roughly in the order of their revisions, so a bisection estimates how many are done. */
+  async #update(): Promise<void> {
+    const pending = this.#pending.sort((a, b) => a.revision - b.revision);
+    let [done, end] = [0, pending.length];
+    while (done < end) {
+      const middle = Math.floor((done + end) / 2);
+      if (await this.#isSearchable(pending[middle])) done = middle + 1;
+      else end = middle;
+    }
+    pending.splice(0, done);
+  }
+
+  async #isSearchable({ objectId = '', revision = 0 } = {}): Promise<boolean> {
+    const response = await get(this.#api, `${toPlanPath(objectId)}/indexing`, this.#signal, [404]);
+    // The plan was deleted.
+    if (!response.ok) return true;
+    const { searchable, state } = (await response.json()) as components['schemas']['Indexing'];
+    return state !== 'pending' || searchable >= revision;
+  }
+}
