@@ -53,7 +53,7 @@ test('the report has a line for each plan', async () => {
   expect(report.trim().split('\n')).toHaveLength((await listPlans()).length);
 });
 
-test('the plan finder finds plans by price, and the editor changes one', async () => {
+test('the program lists plans by premium, and changes a copay', async () => {
   const output = await run('ts', process.execPath);
   expect(output).toContain('Larkspur Gold 500');
   const prices = output

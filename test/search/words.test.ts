@@ -6,7 +6,7 @@ import { createPlans } from '../support/searchable.ts';
 
 /* Checks the table in docs/search.md of what finds which name. */
 const page = await readFile(new URL('../../docs/search.md', import.meta.url), 'utf8');
-const [, table = ''] = page.split('| name | found by | not by |\n|---|---|---|\n');
+const [, table = ''] = page.split('| Name | Found by | Not found by |\n|---|---|---|\n');
 const rows = (table.split('\n\n')[0] ?? '')
   .split('\n')
   .map((line) => line.split('|').map((cell) => cell.trim()));
