@@ -3,15 +3,15 @@ info:
   title: Planbase announcements
   version: 0.1.0
   description: >-
-    Messages from the relay to the search consumers, which announce changes of plans. They have ids and revisions, but no
-    documents. Messages may be lost, duplicated, delayed or reordered: a plan stays pending in Redis until it is indexed,
+    Messages from the relay to the search consumers, announcing changes to plans. They carry IDs and revisions, but no
+    documents. Messages may be lost, duplicated, delayed, or reordered. A plan stays pending in Redis until it is indexed,
     and search consumers also find it there. The names here have the default prefix `planbase` (`NAME_PREFIX`).
     docs/protocol.md describes retry queues and dead letters.
 defaultContentType: application/json
 channels:
   quickChanges: &changes
     address: plan.changed
-    title: Changes of most plans
+    title: Changes to most plans
     messages:
       announcement: { $ref: '#/components/messages/announcement' }
       announcementBatch: { $ref: '#/components/messages/announcementBatch' }
@@ -23,7 +23,7 @@ channels:
   bulkChanges:
     <<: *changes
     address: plan.changed.bulk
-    title: Changes of large plans, and of organisations with many pending plans
+    title: Changes to large plans, and from organizations with many pending plans
   search: &queue
     address: planbase.search
     title: Quick changes
@@ -48,11 +48,11 @@ operations:
   announceQuick:
     action: send
     channel: { $ref: '#/channels/quickChanges' }
-    summary: The relay announces changes, up to 100 in a message.
+    summary: The relay announces changes, up to 100 per message.
   announceBulk:
     action: send
     channel: { $ref: '#/channels/bulkChanges' }
-    summary: The relay announces changes of large plans, and of organisations with a backlog.
+    summary: The relay announces changes to large plans, and from organizations with a backlog.
   project:
     action: receive
     channel: { $ref: '#/channels/search' }

@@ -57,7 +57,7 @@ function boundsOver(base: Bounds): Bounds {
 
 function wholeNumber(name: string, value: unknown): number {
   const number = Number(value);
-  if (!Number.isSafeInteger(number) || number < 0) fail(`--${name} wants a whole number`);
+  if (!Number.isSafeInteger(number) || number < 0) fail(`--${name} must be a whole number`);
   return number;
 }
 

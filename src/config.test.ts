@@ -49,7 +49,7 @@ test('reports all mistakes at once, without the values', () => {
   };
   expect(() => read(env)).toThrow(
     [
-      'The environment has mistakes:',
+      'Some settings are invalid:',
       '  REDIS_URL must be a URL with `redis://` or `rediss://`',
       '  ELASTICSEARCH_URLS is missing',
       '  API_PORT must be a whole number from 0 to 65535',
@@ -198,8 +198,8 @@ test('warns of unknown variables that look like settings', () => {
     LOG_DIR: '/',
   };
   expect(warnings(env)).toEqual([
-    'AUTH_ORGCLAIM is no setting, and is ignored.',
-    'CACHE_BYTE is no setting, and is ignored.',
+    'AUTH_ORGCLAIM is not a known setting and is ignored.',
+    'CACHE_BYTE is not a known setting and is ignored.',
   ]);
 });
 

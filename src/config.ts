@@ -37,7 +37,7 @@ export function readConfig(variables: Environment, unused: readonly (keyof Confi
     orgBodiesBytes: raiseDefault(values.orgBodiesBytes, settings.orgBodiesBytes.name),
   };
   if (mistakes.length === 0) mistakes.push(...findConflicts(config));
-  if (mistakes.length > 0) throw new Error(`The environment has mistakes:\n  ${mistakes.join('\n  ')}`);
+  if (mistakes.length > 0) throw new Error(`Some settings are invalid:\n  ${mistakes.join('\n  ')}`);
   return config;
 }
 
@@ -45,7 +45,7 @@ export function readConfig(variables: Environment, unused: readonly (keyof Confi
 export function listWarnings(config: Config, env: Environment): string[] {
   return [
     ...findDangers(config),
-    ...unknownNames(env).map((name) => `${name} is no setting, and is ignored.`),
+    ...unknownNames(env).map((name) => `${name} is not a known setting and is ignored.`),
   ];
 }
 

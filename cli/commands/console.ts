@@ -31,7 +31,7 @@ export const devConsole = defineCommand(
       url: { value: 'URL', text: 'URL of another API. Requires --token.' },
       token: { value: 'TOKEN', text: 'Bearer token for --url, with the plans:read scope.' },
     },
-    exitCodes: '1 also if a request from a file failed.',
+    exitCodes: '1 on any error, including if a request from a file failed.',
     examples: ['console', 'console queries.txt', 'console queries.txt --direct --json'],
   },
   async ({ values, operands, env }) => {

@@ -128,5 +128,5 @@ const server = Bun.serve({
     },
   },
 });
-console.log(`The portal listens on ${server.url}`);
+console.log(`The portal is listening on ${server.url}`);
 await followChanges(start);

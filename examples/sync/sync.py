@@ -1,10 +1,10 @@
 """
-Makes the plans in Planbase equal to those in files, for example every night.
+Syncs Planbase with the plans in a set of files, for example every night.
 
-PATH is a file with one plan in JSON on each line, or a folder of such files (*.ndjson). Plans that are no longer there
-are deleted. Plans that somebody else changed last are kept and listed. The exit code is 1 if anything still differs.
+PATH is a file with one JSON plan per line, or a folder of such files (*.ndjson). Plans that are no longer there
+are deleted. Plans that someone else changed last are kept and listed. The exit code is 1 if anything still differs.
 
-You may stop the program at any time and start it again, also while another copy runs: it remembers nothing, compares
+You can stop and restart the program at any time, even while another copy is running. It remembers nothing, compares
 everything again, and only replaces or deletes the revision that it has compared.
 """
 import argparse, json, os, sys, time
@@ -19,8 +19,8 @@ from urllib.request import Request, urlopen
 
 parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
 parser.add_argument("path", type=Path, metavar="PATH")
-parser.add_argument("--overwrite", action="store_true", help="also replace and delete what somebody else changed last")
-parser.add_argument("--max-delete", type=int, default=10, help="keep further plans, in case PATH is incomplete (10)")
+parser.add_argument("--overwrite", action="store_true", help="also replace and delete plans that someone else changed last")
+parser.add_argument("--max-delete", type=int, default=10, help="the most plans to delete, in case PATH is incomplete (default: 10)")
 options = parser.parse_args()
 names = ("URL", "TOKEN_URL", "TOKEN_REQUEST", "CLIENT_ID", "CLIENT_SECRET")  # docs/clients.md explains them.
 url, token_url, token_request, client_id, client_secret = (os.environ["PLANBASE_" + name] for name in names)
@@ -53,7 +53,7 @@ def call(method, path, body=None, headers={}):
             problem = error
         print(f"{method} {path}: {problem}. Trying again in {pause} s.", file=sys.stderr)
         time.sleep(pause)
-    sys.exit("Planbase is unavailable. Start the program again later.")
+    sys.exit("Planbase is unavailable. Run the program again later.")
 
 
 def compare():
@@ -79,7 +79,7 @@ def write(difference):
         if author != access["subject"]:
             return f"kept, because {author} changed it last"
     if plan is None and next(deletions) > options.max_delete:
-        return "kept, because many others are gone, too: see --max-delete"
+        return "kept, because too many plans would be deleted; see --max-delete"
     # The entity tag of a revision is its number in quotes.
     condition = {"If-Match": f'"{revision}"'} if revision else {"If-None-Match": "*"}
     body = plan and json.dumps(plan).encode()
@@ -95,5 +95,5 @@ for _ in range(10):  # Until there is nothing left that can be written: usually 
     if None not in problems:
         break
 for (plan_id, *_), problem in zip(differences, problems):
-    print(f"{plan_id}: {problem or 'is being changed all the time'}")
+    print(f"{plan_id}: {problem or 'keeps changing'}")
 sys.exit(1 if differences else 0)

@@ -22,7 +22,7 @@ export const org = __ENV['LOAD_ORG'] || 'load.example';
 export function numberOr(name: 'LOAD_RATE' | 'LOAD_VUS' | 'LOAD_PLANS', fallback: number): number {
   const number = Number(__ENV[name] || fallback);
   if (Number.isInteger(number) && number > 0) return number;
-  throw new Error(`${name} must be a whole number from 1.`);
+  throw new Error(`${name} must be a positive whole number.`);
 }
 
 /** Returns LOAD_DURATION: the duration of the load in k6's syntax, such as `90s`. */

@@ -5,7 +5,9 @@ export function milliseconds(duration: string | number): number {
   if (typeof duration === 'number') return duration;
   const parts = [...duration.matchAll(/(\d+(?:\.\d+)?)(ms|s|m|h)/g)];
   if (parts.length === 0 || parts.map(([part]) => part).join('') !== duration) {
-    throw new Error(`${JSON.stringify(duration)} is no duration: write it like 500ms, 30s or 1m30s.`);
+    throw new Error(
+      `${JSON.stringify(duration)} is not a duration. Use a value such as 500ms, 30s, or 1m30s.`,
+    );
   }
   return parts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (unitMs[unit] ?? 0), 0);
 }

@@ -33,7 +33,7 @@ const options = {
 
 export const doctor = defineCommand(
   'doctor',
-  'check the settings of Planbase and its engines',
+  'check how Planbase and its engines are configured',
   {
     purpose:
       'Checks that Planbase, its engines, and the identity provider are configured for production. It changes ' +
