@@ -468,6 +468,69 @@ paths:
         '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
+  /v1/group-quotes:
+    post:
+      operationId: createGroupQuote
+      tags: [quotes]
+      summary: Quote an employer's census
+      description: >-
+        Prices small-group plans for up to 5,000 employees and splits each premium between the employer and the employees,
+        or tests an individual coverage HRA (ICHRA) for affordability, employee by employee. A census has no names or dates
+        of birth, and is never stored, logged or cached. A row with a missing or impossible value gets an `error`, and the
+        others are still quoted.
+      security:
+        - oauth: ['plans:read']
+      parameters:
+        - $ref: '#/components/parameters/ChangeToken'
+      requestBody:
+        required: true
+        description: At most 2 MiB.
+        x-max-bytes: 2097152
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/GroupQuoteRequest' }
+            examples:
+              smallGroup:
+                summary: Small-group plans from July, with the employer paying 75% for employees and $200 for dependents
+                value:
+                  kind: small-group
+                  county: '48201'
+                  effectiveDate: '2027-07-01'
+                  contribution: { employee: { percent: 75 }, dependents: { amount: 200 } }
+                  employees: [{ people: [{ age: 29 }] }, { people: [{ age: 44 }, { age: 41 }, { age: 9 }] }]
+                  include: [shares]
+              ichra:
+                summary: An ICHRA of $400 a month
+                value:
+                  kind: ichra
+                  planYear: 2027
+                  allowance: 400
+                  employees:
+                    - { zipCode: '77004', income: 52000, people: [{ age: 29 }] }
+                    - { county: '48113', income: 31200, people: [{ age: 58 }] }
+      responses:
+        '200':
+          description: The quote.
+          headers:
+            Cache-Control:
+              description: A census is personal, so no cache may keep its quote.
+              required: true
+              schema: { type: string, const: no-store }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/GroupQuote' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '408': { $ref: '#/components/responses/BodyTimeout' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
   /v1/places:
     get:
       operationId: findPlaces
@@ -2700,21 +2763,7 @@ components:
         coverage: { type: string, enum: [medical, dental], description: Defaults to `medical`. }
         market: { type: string, enum: [individual, small-group], description: Defaults to `individual`. }
         exchange: { type: string, enum: ['on', 'off', any], description: 'Defaults to `on`. With `any`, a plan that is sold both ways appears in its on-exchange variant.' }
-        filter:
-          type: object
-          description: Narrows the list, but never changes the credit. A list matches any of its values.
-          additionalProperties: false
-          properties:
-            metalLevel: { type: array, maxItems: 10, items: { $ref: '#/components/schemas/Words' }, description: Bronze includes Expanded Bronze. }
-            planType: { type: array, maxItems: 10, items: { $ref: '#/components/schemas/Words' } }
-            issuer: { type: array, maxItems: 50, items: { $ref: '#/components/schemas/Words' } }
-            objectId: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/ObjectId' }, description: The ID of any variant selects the plan. }
-            deductibleMax: { $ref: '#/components/schemas/Dollars' }
-            netPremiumMax: { $ref: '#/components/schemas/Dollars' }
-            isHsaEligible: { type: boolean }
-            isStandardized: { type: boolean }
-            hasChildDental: { type: boolean }
-            hasAdultDental: { type: boolean }
+        filter: { $ref: '#/components/schemas/QuoteFilter' }
         services: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/ServiceCode' }, description: Services whose cost sharing each item should show. }
         sort:
           type: string
@@ -2723,6 +2772,21 @@ components:
         offset: { type: integer, minimum: 0, maximum: 100000, description: How many items to skip. }
         limit: { type: integer, minimum: 0, maximum: 200, description: Maximum number of items to return. Defaults to 20. }
         include: { type: array, maxItems: 3, items: { type: string, enum: [facets, careYears, previousPlans] }, description: '`careYears` also adds `defaultPrices`.' }
+    QuoteFilter:
+      type: object
+      description: Narrows the list, but never changes the credit. A list matches any of its values.
+      additionalProperties: false
+      properties:
+        metalLevel: { type: array, maxItems: 10, items: { $ref: '#/components/schemas/Words' }, description: Bronze includes Expanded Bronze. }
+        planType: { type: array, maxItems: 10, items: { $ref: '#/components/schemas/Words' } }
+        issuer: { type: array, maxItems: 50, items: { $ref: '#/components/schemas/Words' } }
+        objectId: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/ObjectId' }, description: The ID of any variant selects the plan. }
+        deductibleMax: { $ref: '#/components/schemas/Dollars' }
+        netPremiumMax: { $ref: '#/components/schemas/Dollars' }
+        isHsaEligible: { type: boolean }
+        isStandardized: { type: boolean }
+        hasChildDental: { type: boolean }
+        hasAdultDental: { type: boolean }
     QuotePerson:
       type: object
       additionalProperties: false
@@ -2998,6 +3062,147 @@ components:
               maxCoinsurance: { $ref: '#/components/schemas/Dollars' }
               isExcludedFromOutOfPocketLimit: { type: boolean }
         notes: { type: array, items: { $ref: '#/components/schemas/Note' }, description: What the shopper should know about these figures. }
+    GroupQuoteRequest:
+      type: object
+      additionalProperties: false
+      required: [kind, employees]
+      properties:
+        kind: { type: string, enum: [small-group, ichra] }
+        planYear: { type: integer, minimum: 1900, maximum: 2999, description: Defaults to the year of `effectiveDate`. }
+        effectiveDate: { $ref: '#/components/schemas/Day', description: 'The first day of coverage. Required for small-group plans, whose rates change each quarter.' }
+        org: { $ref: '#/components/schemas/Org', description: Whose plans to quote. Defaults to your own organization. }
+        employees: { type: array, minItems: 1, maxItems: 5000, items: { $ref: '#/components/schemas/GroupEmployee' } }
+        county: { $ref: '#/components/schemas/County', description: 'Small group: the employer''s county. Send `county`, `zipCode` or both.' }
+        zipCode: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits, description: 'Small group: the employer''s ZIP code.' }
+        contribution:
+          type: object
+          description: 'Small group: what the employer pays each month. Defaults to nothing.'
+          additionalProperties: false
+          properties:
+            employee: { $ref: '#/components/schemas/Contribution', description: Toward the premium of employee-only coverage. }
+            dependents: { $ref: '#/components/schemas/Contribution', description: Toward the rest of each family's premium. }
+        exchange: { type: string, enum: ['on', 'off', any], description: 'Small group: defaults to `any`, because most of these plans are sold off the exchange.' }
+        filter: { $ref: '#/components/schemas/QuoteFilter', description: 'Small group: narrows the list. `deductibleMax` is for one person, and `netPremiumMax` for the whole group.' }
+        offset: { type: integer, minimum: 0, maximum: 100000, description: How many items to skip. }
+        limit: { type: integer, minimum: 0, maximum: 1000, description: The most items to return. Defaults to 20. }
+        include: { type: array, maxItems: 1, items: { type: string, enum: [shares] }, description: 'Adds `shares` to the first items, up to 25,000 shares in all.' }
+        allowance: { $ref: '#/components/schemas/MonthlyPrice', description: 'ICHRA: the monthly allowance for employee-only coverage.' }
+    Contribution:
+      type: object
+      description: Either `percent` or `amount`. The employer never pays more than the premium.
+      additionalProperties: false
+      properties:
+        percent: { type: number, format: double, minimum: 0, maximum: 100 }
+        amount: { $ref: '#/components/schemas/MonthlyPrice' }
+    GroupEmployee:
+      type: object
+      description: A row of a census. Its values are checked row by row, not by this schema, so that a bad row fails alone.
+      additionalProperties: false
+      properties:
+        people:
+          type: array
+          maxItems: 50
+          description: The employee and the dependents who enroll, at most 20. The employee is `self`, or else the first person without a `relationship`.
+          items:
+            type: object
+            additionalProperties: false
+            properties:
+              age: { type: number, format: double, description: 'In whole years from 0 to 120, on the first day of coverage.' }
+              usesTobacco: { type: boolean }
+              relationship: { type: string, enum: [self, spouse, dependent] }
+        county: { type: string, maxLength: 64, description: 'ICHRA: the FIPS code of the employee''s home county, or of the work site under the location safe harbor.' }
+        zipCode: { type: string, maxLength: 64, description: 'ICHRA: five digits, instead of `county` or with it.' }
+        income: { type: number, format: double, description: 'ICHRA: yearly household income in dollars, or pay under a safe harbor.' }
+        allowance: { type: number, format: double, description: 'ICHRA: this employee''s monthly allowance, if it differs by class or age.' }
+    GroupQuote:
+      type: object
+      description: Premiums, costs and allowances are monthly.
+      additionalProperties: false
+      required: [kind, planYear, employees, failedTotal, assumptions, disclaimer]
+      properties:
+        kind: { type: string, enum: [small-group, ichra] }
+        planYear: { type: integer, format: int32 }
+        employees:
+          type: array
+          description: In the order of the request. All properties but `error` are for an ICHRA.
+          items:
+            type: object
+            additionalProperties: false
+            properties:
+              error: { $ref: '#/components/schemas/Note', description: Why this row is not quoted or tested. }
+              county: { $ref: '#/components/schemas/County', description: Absent if the ZIP code is in several counties with the same premium. }
+              countyName: { type: string }
+              lowestSilver: { $ref: '#/components/schemas/Dollars', description: 'The full premium of the lowest-cost silver plan on the exchange, for the employee alone, without tobacco.' }
+              plan:
+                type: object
+                description: That plan.
+                additionalProperties: false
+                required: [objectId]
+                properties:
+                  objectId: { type: string }
+                  planName: { type: string }
+                  issuer: { type: string }
+              allowance: { $ref: '#/components/schemas/Dollars' }
+              employeeCost: { $ref: '#/components/schemas/Dollars', description: '`lowestSilver` less the allowance.' }
+              affordableCost: { $ref: '#/components/schemas/Dollars', description: The most that `employeeCost` may be at this income. }
+              isAffordable: { type: boolean }
+              minimumAllowance: { $ref: '#/components/schemas/Dollars', description: The lowest allowance that is affordable. }
+        failedTotal: { type: integer, format: int32, description: The number of employees with an `error`. No total includes them. }
+        affordableTotal: { type: integer, format: int32, description: 'ICHRA: the number of employees for whom it is affordable.' }
+        minimumAllowance: { $ref: '#/components/schemas/Dollars', description: 'ICHRA: the lowest allowance that is affordable for everyone who was tested.' }
+        county: { $ref: '#/components/schemas/County' }
+        countyName: { type: string, description: 'Small group: where the census is rated.' }
+        items: { type: array, items: { $ref: '#/components/schemas/GroupQuoteItem' }, description: 'Small group: the plans, lowest premium first.' }
+        total: { type: integer, format: int32, description: The number of plans that match the filter. }
+        leftOut:
+          type: array
+          maxItems: 100
+          description: Plans in which at least one family cannot be priced. The filter does not apply.
+          items:
+            type: object
+            additionalProperties: false
+            required: [objectId, reason]
+            properties:
+              objectId: { type: string }
+              planName: { type: string }
+              issuer: { type: string }
+              reason: { type: string, enum: [needs-zip-code, unknown-rate, no-family-tier, missing-variant, not-for-everyone] }
+        leftOutTotal: { type: integer, format: int32 }
+        assumptions: { type: array, items: { $ref: '#/components/schemas/Note' } }
+        disclaimer: { type: string }
+    GroupQuoteItem:
+      type: object
+      description: A small-group plan for this census. Unknown values are absent, never 0.
+      additionalProperties: false
+      required: [objectId, planType, premium, employerCost, employeeCost]
+      properties:
+        objectId: { type: string }
+        planName: { type: string }
+        issuer: { type: string }
+        metalLevel: { type: string }
+        planType: { type: string }
+        premium: { $ref: '#/components/schemas/Dollars', description: The sum of all families' premiums. }
+        employerCost: { $ref: '#/components/schemas/Dollars' }
+        employeeCost: { $ref: '#/components/schemas/Dollars', description: What all employees pay together. }
+        deductible: { $ref: '#/components/schemas/Dollars', description: For one person. }
+        familyDeductible: { $ref: '#/components/schemas/Dollars' }
+        drugDeductible: { $ref: '#/components/schemas/Dollars', description: 'The separate drug deductible for one person, if there is one.' }
+        outOfPocketLimit: { $ref: '#/components/schemas/Dollars', description: The out-of-pocket maximum for one person. }
+        familyOutOfPocketLimit: { $ref: '#/components/schemas/Dollars' }
+        isHsaEligible: { type: boolean }
+        documents: { $ref: '#/components/schemas/Documents' }
+        shares:
+          type: array
+          description: Each family's premium, and who pays it.
+          items:
+            type: object
+            additionalProperties: false
+            required: [employee, premium, employerCost, employeeCost]
+            properties:
+              employee: { type: integer, format: int32, description: 'The position in `employees`, from 0.' }
+              premium: { $ref: '#/components/schemas/Dollars' }
+              employerCost: { $ref: '#/components/schemas/Dollars' }
+              employeeCost: { $ref: '#/components/schemas/Dollars' }
     PlanPage:
       type: object
       additionalProperties: false

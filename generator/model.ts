@@ -59,6 +59,8 @@ export interface Parameter {
 
 export interface RequestBody {
   readonly required: boolean;
+  /** From `x-max-bytes`; undefined if the server's usual limit applies. */
+  readonly maxBytes: number | undefined;
   readonly content: readonly Content[];
 }
 

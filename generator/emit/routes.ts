@@ -76,6 +76,7 @@ function emitOperation(operation: Operation, names: Names, bulk: Operation | und
   const { operationId, method, path, scopes, publicExcept, parameters, body } = operation;
   const access = publicExcept === undefined ? '' : `, publicExcept: ${literal([...publicExcept], 3)}`;
   const mediaTypes = body?.content.map(({ mediaType }) => mediaType) ?? [];
+  const limit = body?.maxBytes === undefined ? '' : `, maxBytes: ${body.maxBytes}`;
   const produces = listProduced(operation);
   const members = [
     `operation: { id: ${quoted(operationId)}, path: ${quoted(path)}, answers: answers.${operationId}${access} }`,
@@ -89,7 +90,7 @@ function emitOperation(operation: Operation, names: Names, bulk: Operation | und
     ...(body === undefined
       ? []
       : [
-          `requestBody: { content: ${emitContents(body.content, names)}${emitBulk(operation, bulk)} }`,
+          `requestBody: { content: ${emitContents(body.content, names)}${limit}${emitBulk(operation, bulk)} }`,
           `parse: 'none'`,
         ]),
   ];

@@ -71,5 +71,13 @@ export function readRequestBody(
   for (const { kind, schema } of content) {
     if (kind === 'json' && schema !== undefined) checkBounded(source, schema.path);
   }
-  return { required: value.required === true, content };
+  const maxBytes = source.get([...path, 'x-max-bytes']);
+  if (maxBytes !== undefined && (typeof maxBytes !== 'number' || maxBytes < 1))
+    source.fail(
+      [...path, 'x-max-bytes'],
+      'this x-max-bytes',
+      'it would limit nothing',
+      'write a number of bytes',
+    );
+  return { required: value.required === true, maxBytes, content };
 }

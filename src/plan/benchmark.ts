@@ -61,7 +61,7 @@ export function findBenchmark(
 
   const addedTo = (plan: PlanCard) => (plan.hasChildDental ? 0 : dental);
   const candidates = silver.map((each) => ({ ...each, premium: each.premium + addedTo(each.plan) }));
-  const chosen = findSecondLowest(candidates) ?? { reason: 'no-silver-plan' };
+  const chosen = findByRank(candidates, 2) ?? { reason: 'no-silver-plan' };
   if ('reason' in chosen) return chosen;
   return {
     premium: chosen.premium,
@@ -70,6 +70,15 @@ export function findBenchmark(
     planCount: silver.length,
     issuerCount: new Set(silver.map(({ plan }) => plan.issuer)).size,
   };
+}
+
+/** The full premium of the lowest-cost silver plan for one person, which decides whether an ICHRA is affordable. */
+export function findLowestSilver(market: Market, place: Place, person: Person): Candidate | NoBenchmark {
+  const { declared } = market;
+  if (declared === undefined) return { reason: 'undeclared-market' };
+  const cards = listDeclaredCards(market).filter(({ plan }) => !plan.kind.isDental);
+  const silver = priceAll(cards, declared.missing.silver, place, [person], () => 1);
+  return 'reason' in silver ? silver : (findByRank(silver, 1) ?? { reason: 'no-silver-plan' });
 }
 
 /** The pediatric share of the second-lowest-cost dental plan (26 CFR 1.36B-3(f)(3)). */
@@ -81,13 +90,13 @@ function findChildDental(
 ): number | NoBenchmark {
   const candidates = priceAll(cards, missing, place, children);
   if ('reason' in candidates) return candidates;
-  const chosen = findSecondLowest(candidates) ?? { reason: 'no-dental-plan' };
+  const chosen = findByRank(candidates, 2) ?? { reason: 'no-dental-plan' };
   return 'reason' in chosen ? chosen : chosen.premium;
 }
 
 interface Candidate {
   readonly plan: PlanCard;
-  /** For essential health benefits only. */
+  /** The share of the premium that counts. */
   readonly premium: number;
   /** If so, `premium` is the lowest that the plan has anywhere in the county. */
   readonly dependsOnZipCode: boolean;
@@ -98,6 +107,7 @@ function priceAll(
   [missing]: readonly string[],
   place: Place,
   people: readonly Person[],
+  toShare = (plan: PlanCard) => plan.ehbShare,
 ): Candidate[] | NoBenchmark {
   if (missing !== undefined) return { reason: 'missing-plan', objectId: missing };
   const household = toTobaccoFreeHousehold(people);
@@ -111,8 +121,9 @@ function priceAll(
     // Dental plans may be for adults only. Silver plans are sold at every age, so a missing age is a missing rate.
     if (premium === 'sold-elsewhere' || (premium === 'not-sold' && plan.kind.isDental)) continue;
     if (typeof premium !== 'number') return { reason: 'unknown-rate', objectId: plan.objectId };
-    if (plan.ehbShare === undefined) return { reason: 'unknown-ehb-share', objectId: plan.objectId };
-    candidates.push({ plan, premium: takeShare(premium, plan.ehbShare), dependsOnZipCode });
+    const share = toShare(plan);
+    if (share === undefined) return { reason: 'unknown-ehb-share', objectId: plan.objectId };
+    candidates.push({ plan, premium: takeShare(premium, share), dependsOnZipCode });
   }
   return candidates;
 }
@@ -125,12 +136,12 @@ function findLowerBound({ rates }: RateCard, household: Household): number {
 
 /**
  * Two plans at one price are two plans, and a single plan is its own benchmark. Without a ZIP code, the result holds for
- * the whole county only if the two lowest plans do.
+ * the whole county only if the plans up to that rank do.
  */
-function findSecondLowest(candidates: readonly Candidate[]): Candidate | NoBenchmark | undefined {
+function findByRank(candidates: readonly Candidate[], rank: 1 | 2): Candidate | NoBenchmark | undefined {
   const lowest = candidates
     .toSorted((a, b) => a.premium - b.premium || (a.plan.objectId < b.plan.objectId ? -1 : 1))
-    .slice(0, 2);
+    .slice(0, rank);
   return lowest.some(({ dependsOnZipCode }) => dependsOnZipCode)
     ? { reason: 'needs-zip-code' }
     : lowest.at(-1);

@@ -15,6 +15,8 @@ export interface YearLaw {
   readonly bands: readonly Band[];
   /** Whether the credit ends above 400% of the poverty line. */
   readonly hasIncomeCap: boolean;
+  /** The most that an employer's offer may cost an employee and still be affordable. */
+  readonly affordability: number;
 }
 
 interface Band {
@@ -44,6 +46,7 @@ export const law: Law = {
       { from: 300, to: 400, initial: 600, final: 850 },
     ],
     hasIncomeCap: false,
+    affordability: 902,
   },
   2026: {
     povertySource: 'HHS poverty guidelines for 2025, 90 FR 5917',
@@ -62,6 +65,7 @@ export const law: Law = {
       { from: 300, to: 400, initial: 996, final: 996 },
     ],
     hasIncomeCap: true,
+    affordability: 996,
   },
   2027: {
     povertySource: 'HHS poverty guidelines for 2026, 91 FR 1797',
@@ -80,6 +84,7 @@ export const law: Law = {
       { from: 300, to: 400, initial: 1022, final: 1022 },
     ],
     hasIncomeCap: true,
+    affordability: 1022,
   },
 };
 

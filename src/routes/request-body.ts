@@ -1,4 +1,5 @@
 import { type JsonMessages, parseJson } from '../json/parse.ts';
+import { nextTurn } from '../lib/in-turns.ts';
 import { ownerOf, type Reservation } from '../limits/shared-limit.ts';
 import { HttpProblemError } from './answer.ts';
 import type { RequestLimits } from './body-limits.ts';
@@ -10,6 +11,8 @@ import type { Check, Fault } from './generated/validators.js';
 export interface RequestBody {
   /** Media type (lower case) → check of the value; undefined if it is not JSON, but read as a stream. */
   readonly content: Readonly<Record<string, Check | undefined>>;
+  /** Replaces `BODY_BYTES`. */
+  readonly maxBytes?: number;
   /** A hint for a client that sends several values: method and path of the operation that takes them. */
   readonly bulk?: string;
 }
@@ -20,6 +23,9 @@ export interface RequestBody {
  * @param params of the path
  */
 export type FurtherFaults = (body: unknown, params: Readonly<Record<string, unknown>>) => readonly Fault[];
+
+/** Other requests get a turn before a larger body is parsed, and before it is validated. */
+const maxBytesInOneTurn = 256 * 1024;
 
 /** Callers that are not authenticated yet share the budget of one organisation. */
 const unknownOwner = '';
@@ -51,7 +57,7 @@ export async function awaitReserved<T>(
  */
 export async function readRequestBody(
   call: Call,
-  { content, bulk }: RequestBody,
+  { content, maxBytes, bulk }: RequestBody,
   request: Request,
   limits: RequestLimits,
   furtherFaults: FurtherFaults = () => [],
@@ -64,9 +70,13 @@ export async function readRequestBody(
   else {
     try {
       const hint = bulk && `To send more than one, use ${bulk} with one per line (application/x-ndjson).`;
-      const parsed = parseJson(await readBytes(request, limits, reservation), jsonMessages(hint));
+      const bytes = await readBytes(request, maxBytes ?? limits.bodyBytes, limits.bodyDeadlines, reservation);
+      const isLarge = bytes.length > maxBytesInOneTurn;
+      if (isLarge) await nextTurn();
+      const parsed = parseJson(bytes, jsonMessages(hint));
       if ('detail' in parsed) throw malformed(parsed.detail);
       value = parsed.value;
+      if (isLarge) await nextTurn();
       const faults = check(value);
       if (faults.length > 0) throw invalid(value, faults, furtherFaults(value, call.params), hint);
     } catch (error) {
@@ -100,12 +110,13 @@ function invalid(
  * and can reuse the connection; after a 408 the connection is closed.
  *
  * @param reservation grows by the announced length, or else by the bytes that arrive
- * @throws {HttpProblemError} 413 as soon as it is, or is announced to be, longer than `limits` allow; 503 if too many
+ * @throws {HttpProblemError} 413 as soon as it is, or is announced to be, longer than `bodyBytes`; 503 if too many
  * bytes are in flight; 408 if it does not arrive in time; 400 if the client disconnects
  */
 async function readBytes(
   request: Request,
-  { bodyBytes, bodyDeadlines }: RequestLimits,
+  bodyBytes: number,
+  bodyDeadlines: Deadlines,
   reservation: Reservation,
 ): Promise<Uint8Array> {
   const announced = announcedBytes(request.headers);

@@ -2,6 +2,7 @@ import type { Handlers } from '../../routes/generated/handlers.ts';
 import type { Context } from '../context.ts';
 import { pathFaults, treeFaults } from '../plan-document.ts';
 import { changes } from './changes.ts';
+import { createGroupQuote } from './create-group-quote.ts';
 import { createPlan } from './create-plan.ts';
 import { createQuote } from './create-quote.ts';
 import {
@@ -51,6 +52,7 @@ export const handlers: Handlers<Context> = {
   getIndexing,
   listPlans,
   createQuote,
+  createGroupQuote,
   getMarket,
   declareMarket,
   searchPlans,

@@ -97,7 +97,7 @@ async function readMarket(markets: MarketReader, name: MarketName, county: strin
   );
 }
 
-function askForPlace(location: Exclude<Location, { kind: 'found' }>) {
+export function askForPlace(location: Exclude<Location, { kind: 'found' }>) {
   const { detail } = location;
   if (location.kind === 'refused') {
     return problem('invalid-body', { detail, errors: [{ pointer: `/${location.property}`, detail }] });

@@ -38,6 +38,9 @@ interface Routes {
     readonly quotes: {
       readonly post: Route<'createQuote'>;
     };
+    readonly 'group-quotes': {
+      readonly post: Route<'createGroupQuote'>;
+    };
     readonly places: {
       readonly get: Route<'findPlaces'>;
     };

@@ -58,6 +58,17 @@ export interface Requests {
     /** Aborted when the client disconnects before the response is complete. */
     readonly signal: ClientSignal;
   };
+  createGroupQuote: {
+    readonly params: Readonly<Record<never, never>>;
+    readonly query: Readonly<Record<never, never>>;
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['createGroupQuote']['parameters']['header']>['Change-Token']>; };
+    readonly body: operations['createGroupQuote']['requestBody']['content']['application/json'];
+    readonly principal: Principal;
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
   findPlaces: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly q: operations['findPlaces']['parameters']['query']['q']; readonly limit: NonNullable<operations['findPlaces']['parameters']['query']['limit']>; };
@@ -419,6 +430,19 @@ export interface Answers {
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['createQuote']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['createQuote']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['createQuote']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['createQuote']['responses'][503]['headers']['Retry-After'] }>>;
+  createGroupQuote: 
+    | { readonly status: 200; readonly headers: Only<{ readonly 'cache-control': operations['createGroupQuote']['responses'][200]['headers']['Cache-Control'] }>; readonly body: Body<operations['createGroupQuote']['responses'][200]['content']['application/json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['createGroupQuote']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['createGroupQuote']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'body-timeout', Only<NoHeaders>>
+    | ProblemAnswer<'body-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['createGroupQuote']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['createGroupQuote']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['createGroupQuote']['responses'][415]['headers']['Accept-Post']>; readonly 'accept-patch'?: NonNullable<operations['createGroupQuote']['responses'][415]['headers']['Accept-Patch']> }>>
+    | ProblemAnswer<'invalid-body', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['createGroupQuote']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['createGroupQuote']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['createGroupQuote']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['createGroupQuote']['responses'][503]['headers']['Retry-After'] }>>;
   findPlaces: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['findPlaces']['responses'][200]['content']['application/json']> }
     | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>

@@ -110,6 +110,25 @@ export function createRoutes<Context>(
       parse: 'none',
       methods: { path: '/v1/quotes', allow: 'OPTIONS, POST', accepts: { 'accept-post': 'application/json' } },
     })
+    .post('/v1/group-quotes', answer('createGroupQuote'), {
+      operation: { id: 'createGroupQuote', path: '/v1/group-quotes', answers: answers.createGroupQuote },
+      scopes: ['plans:read'],
+      consumes: { required: true, mediaTypes: ['application/json'] },
+      produces: ['application/json'],
+      parameters: [
+        { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+      ],
+      requestBody: { content: { 'application/json': checks.checkGroupQuoteRequest }, maxBytes: 2097152, bulk: 'POST /v1/imports' },
+      parse: 'none',
+    })
+    .all('/v1/group-quotes', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/group-quotes',
+        allow: 'OPTIONS, POST',
+        accepts: { 'accept-post': 'application/json' },
+      },
+    })
     .get('/v1/places', answer('findPlaces'), {
       operation: { id: 'findPlaces', path: '/v1/places', answers: answers.findPlaces, publicExcept: [] },
       scopes: ['plans:read'],

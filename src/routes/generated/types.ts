@@ -64,6 +64,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/group-quotes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Quote an employer's census
+         * @description Prices small-group plans for up to 5,000 employees and splits each premium between the employer and the employees, or tests an individual coverage HRA (ICHRA) for affordability, employee by employee. A census has no names or dates of birth, and is never stored, logged or cached. A row with a missing or impossible value gets an `error`, and the others are still quoted.
+         */
+        post: operations["createGroupQuote"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/places": {
         parameters: {
             query?: never;
@@ -1366,21 +1386,7 @@ export interface components {
              * @enum {string}
              */
             exchange?: "on" | "off" | "any";
-            /** @description Narrows the list, but never changes the credit. A list matches any of its values. */
-            filter?: {
-                /** @description Bronze includes Expanded Bronze. */
-                metalLevel?: components["schemas"]["Words"][];
-                planType?: components["schemas"]["Words"][];
-                issuer?: components["schemas"]["Words"][];
-                /** @description The ID of any variant selects the plan. */
-                objectId?: components["schemas"]["ObjectId"][];
-                deductibleMax?: components["schemas"]["Dollars"];
-                netPremiumMax?: components["schemas"]["Dollars"];
-                isHsaEligible?: boolean;
-                isStandardized?: boolean;
-                hasChildDental?: boolean;
-                hasAdultDental?: boolean;
-            };
+            filter?: components["schemas"]["QuoteFilter"];
             /** @description Services whose cost sharing each item should show. */
             services?: components["schemas"]["ServiceCode"][];
             /**
@@ -1394,6 +1400,21 @@ export interface components {
             limit?: number;
             /** @description `careYears` also adds `defaultPrices`. */
             include?: ("facets" | "careYears" | "previousPlans")[];
+        };
+        /** @description Narrows the list, but never changes the credit. A list matches any of its values. */
+        QuoteFilter: {
+            /** @description Bronze includes Expanded Bronze. */
+            metalLevel?: components["schemas"]["Words"][];
+            planType?: components["schemas"]["Words"][];
+            issuer?: components["schemas"]["Words"][];
+            /** @description The ID of any variant selects the plan. */
+            objectId?: components["schemas"]["ObjectId"][];
+            deductibleMax?: components["schemas"]["Dollars"];
+            netPremiumMax?: components["schemas"]["Dollars"];
+            isHsaEligible?: boolean;
+            isStandardized?: boolean;
+            hasChildDental?: boolean;
+            hasAdultDental?: boolean;
         };
         QuotePerson: {
             /** @description Age on the first day of coverage. */
@@ -1682,6 +1703,176 @@ export interface components {
             }[];
             /** @description What the shopper should know about these figures. */
             notes?: components["schemas"]["Note"][];
+        };
+        GroupQuoteRequest: {
+            /** @enum {string} */
+            kind: "small-group" | "ichra";
+            /** @description Defaults to the year of `effectiveDate`. */
+            planYear?: number;
+            /** @description The first day of coverage. Required for small-group plans, whose rates change each quarter. */
+            effectiveDate?: components["schemas"]["Day"];
+            /** @description Whose plans to quote. Defaults to your own organization. */
+            org?: components["schemas"]["Org"];
+            employees: components["schemas"]["GroupEmployee"][];
+            /** @description Small group: the employer's county. Send `county`, `zipCode` or both. */
+            county?: components["schemas"]["County"];
+            /** @description Small group: the employer's ZIP code. */
+            zipCode?: string;
+            /** @description Small group: what the employer pays each month. Defaults to nothing. */
+            contribution?: {
+                /** @description Toward the premium of employee-only coverage. */
+                employee?: components["schemas"]["Contribution"];
+                /** @description Toward the rest of each family's premium. */
+                dependents?: components["schemas"]["Contribution"];
+            };
+            /**
+             * @description Small group: defaults to `any`, because most of these plans are sold off the exchange.
+             * @enum {string}
+             */
+            exchange?: "on" | "off" | "any";
+            /** @description Small group: narrows the list. `deductibleMax` is for one person, and `netPremiumMax` for the whole group. */
+            filter?: components["schemas"]["QuoteFilter"];
+            /** @description How many items to skip. */
+            offset?: number;
+            /** @description The most items to return. Defaults to 20. */
+            limit?: number;
+            /** @description Adds `shares` to the first items, up to 25,000 shares in all. */
+            include?: "shares"[];
+            /** @description ICHRA: the monthly allowance for employee-only coverage. */
+            allowance?: components["schemas"]["MonthlyPrice"];
+        };
+        /** @description Either `percent` or `amount`. The employer never pays more than the premium. */
+        Contribution: {
+            /** Format: double */
+            percent?: number;
+            amount?: components["schemas"]["MonthlyPrice"];
+        };
+        /** @description A row of a census. Its values are checked row by row, not by this schema, so that a bad row fails alone. */
+        GroupEmployee: {
+            /** @description The employee and the dependents who enroll, at most 20. The employee is `self`, or else the first person without a `relationship`. */
+            people?: {
+                /**
+                 * Format: double
+                 * @description In whole years from 0 to 120, on the first day of coverage.
+                 */
+                age?: number;
+                usesTobacco?: boolean;
+                /** @enum {string} */
+                relationship?: "self" | "spouse" | "dependent";
+            }[];
+            /** @description ICHRA: the FIPS code of the employee's home county, or of the work site under the location safe harbor. */
+            county?: string;
+            /** @description ICHRA: five digits, instead of `county` or with it. */
+            zipCode?: string;
+            /**
+             * Format: double
+             * @description ICHRA: yearly household income in dollars, or pay under a safe harbor.
+             */
+            income?: number;
+            /**
+             * Format: double
+             * @description ICHRA: this employee's monthly allowance, if it differs by class or age.
+             */
+            allowance?: number;
+        };
+        /** @description Premiums, costs and allowances are monthly. */
+        GroupQuote: {
+            /** @enum {string} */
+            kind: "small-group" | "ichra";
+            /** Format: int32 */
+            planYear: number;
+            /** @description In the order of the request. All properties but `error` are for an ICHRA. */
+            employees: {
+                /** @description Why this row is not quoted or tested. */
+                error?: components["schemas"]["Note"];
+                /** @description Absent if the ZIP code is in several counties with the same premium. */
+                county?: components["schemas"]["County"];
+                countyName?: string;
+                /** @description The full premium of the lowest-cost silver plan on the exchange, for the employee alone, without tobacco. */
+                lowestSilver?: components["schemas"]["Dollars"];
+                /** @description That plan. */
+                plan?: {
+                    objectId: string;
+                    planName?: string;
+                    issuer?: string;
+                };
+                allowance?: components["schemas"]["Dollars"];
+                /** @description `lowestSilver` less the allowance. */
+                employeeCost?: components["schemas"]["Dollars"];
+                /** @description The most that `employeeCost` may be at this income. */
+                affordableCost?: components["schemas"]["Dollars"];
+                isAffordable?: boolean;
+                /** @description The lowest allowance that is affordable. */
+                minimumAllowance?: components["schemas"]["Dollars"];
+            }[];
+            /**
+             * Format: int32
+             * @description The number of employees with an `error`. No total includes them.
+             */
+            failedTotal: number;
+            /**
+             * Format: int32
+             * @description ICHRA: the number of employees for whom it is affordable.
+             */
+            affordableTotal?: number;
+            /** @description ICHRA: the lowest allowance that is affordable for everyone who was tested. */
+            minimumAllowance?: components["schemas"]["Dollars"];
+            county?: components["schemas"]["County"];
+            /** @description Small group: where the census is rated. */
+            countyName?: string;
+            /** @description Small group: the plans, lowest premium first. */
+            items?: components["schemas"]["GroupQuoteItem"][];
+            /**
+             * Format: int32
+             * @description The number of plans that match the filter.
+             */
+            total?: number;
+            /** @description Plans in which at least one family cannot be priced. The filter does not apply. */
+            leftOut?: {
+                objectId: string;
+                planName?: string;
+                issuer?: string;
+                /** @enum {string} */
+                reason: "needs-zip-code" | "unknown-rate" | "no-family-tier" | "missing-variant" | "not-for-everyone";
+            }[];
+            /** Format: int32 */
+            leftOutTotal?: number;
+            assumptions: components["schemas"]["Note"][];
+            disclaimer: string;
+        };
+        /** @description A small-group plan for this census. Unknown values are absent, never 0. */
+        GroupQuoteItem: {
+            objectId: string;
+            planName?: string;
+            issuer?: string;
+            metalLevel?: string;
+            planType: string;
+            /** @description The sum of all families' premiums. */
+            premium: components["schemas"]["Dollars"];
+            employerCost: components["schemas"]["Dollars"];
+            /** @description What all employees pay together. */
+            employeeCost: components["schemas"]["Dollars"];
+            /** @description For one person. */
+            deductible?: components["schemas"]["Dollars"];
+            familyDeductible?: components["schemas"]["Dollars"];
+            /** @description The separate drug deductible for one person, if there is one. */
+            drugDeductible?: components["schemas"]["Dollars"];
+            /** @description The out-of-pocket maximum for one person. */
+            outOfPocketLimit?: components["schemas"]["Dollars"];
+            familyOutOfPocketLimit?: components["schemas"]["Dollars"];
+            isHsaEligible?: boolean;
+            documents?: components["schemas"]["Documents"];
+            /** @description Each family's premium, and who pays it. */
+            shares?: {
+                /**
+                 * Format: int32
+                 * @description The position in `employees`, from 0.
+                 */
+                employee: number;
+                premium: components["schemas"]["Dollars"];
+                employerCost: components["schemas"]["Dollars"];
+                employeeCost: components["schemas"]["Dollars"];
+            }[];
         };
         PlanPage: {
             items: components["schemas"]["PlanSummary"][];
@@ -3787,6 +3978,50 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Quote"];
+                };
+            };
+            400: components["responses"]["Malformed"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            406: components["responses"]["NotAcceptable"];
+            408: components["responses"]["BodyTimeout"];
+            413: components["responses"]["TooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Invalid"];
+            429: components["responses"]["TooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    createGroupQuote: {
+        parameters: {
+            query?: never;
+            header?: {
+                /**
+                 * @description The `Change-Token` of an earlier write. The response then includes that write, or is 503 if that takes too long.
+                 * @example 1511222400000000
+                 */
+                "Change-Token"?: components["parameters"]["ChangeToken"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        /** @description At most 2 MiB. */
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GroupQuoteRequest"];
+            };
+        };
+        responses: {
+            /** @description The quote. */
+            200: {
+                headers: {
+                    /** @description A census is personal, so no cache may keep its quote. */
+                    "Cache-Control": "no-store";
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GroupQuote"];
                 };
             };
             400: components["responses"]["Malformed"];

@@ -29,6 +29,8 @@ export declare const checkEntityTags: Check;
 export declare const checkFindPlacesQueryLimit: Check;
 export declare const checkGetMarketPathPlanYear: Check;
 export declare const checkGetPlanQueryAsOf: Check;
+export declare const checkGroupQuote: Check;
+export declare const checkGroupQuoteRequest: Check;
 export declare const checkHeaderText: Check;
 export declare const checkHealth: Check;
 export declare const checkIdempotencyKey: Check;

@@ -1,0 +1,108 @@
+import { Failure } from '../../lib/failure.ts';
+import { inTurns, nextTurn } from '../../lib/in-turns.ts';
+import { type County, toCounties } from '../../places/counties.ts';
+import { findIchraFault, toFamily } from '../../plan/group-faults.ts';
+import type { Person } from '../../plan/household.ts';
+import { type Home, noteHome, testEmployee, toIchraQuote } from '../../plan/ichra-quote.ts';
+import type { GroupEmployee, GroupQuote, GroupQuoteRequest, Note } from '../../plan/types.ts';
+import type { GroupMarkets } from './group-markets.ts';
+
+/** Each may have to be loaded. */
+const maxCounties = 1_000;
+const addressesPerTurn = 100;
+
+interface Member {
+  readonly index: number;
+  readonly row: GroupEmployee;
+  readonly employee: Person;
+}
+
+/** The employees who have one address. */
+interface Neighbors {
+  readonly members: readonly Member[];
+  readonly counties: readonly County[];
+  readonly isAssumed: boolean;
+}
+
+type Results = GroupQuote['employees'][number][];
+
+/**
+ * Finds everyone's county first, so that too many are refused before any is loaded. Then it takes one county at a time:
+ * other quotes wait for at most one of its loads, and a census may be larger than the memory for markets.
+ */
+export async function quoteIchra(
+  request: GroupQuoteRequest,
+  markets: GroupMarkets,
+  signal: AbortSignal,
+): Promise<GroupQuote> {
+  const results: Results = request.employees.map(() => ({}));
+  const byAddress = await inTurns(groupByAddress(request.employees, results), signal);
+  const places = await locateAll(byAddress, markets, results, signal);
+  if (new Set(places.flatMap(({ counties }) => counties)).size > maxCounties)
+    throw new Failure('invalid-body', 'This census is in more than 1,000 counties. Send it in parts.');
+
+  const notes = new Map<string, Note>();
+  const toKey = ({ counties, isAssumed }: Neighbors) =>
+    `${counties.map(({ county }) => county)} ${isAssumed}`;
+  for (const [, alike] of [...Map.groupBy(places, toKey)].sort(([a], [b]) => (a < b ? -1 : 1))) {
+    const members = alike.flatMap((each) => each.members);
+    const { counties = [], isAssumed = false } = alike[0] ?? {};
+    const homes: Home[] = [];
+    for (const county of counties)
+      homes.push({ ...county, isAssumed, market: await markets.charge(county, members.length) });
+    for (const note of homes.flatMap(noteHome)) notes.set(note.code, note);
+    await inTurns(testAll(request, members, homes, results), signal);
+  }
+  await nextTurn();
+  return toIchraQuote(markets.planYear, results, [...notes.values()]);
+}
+
+function* groupByAddress(rows: readonly GroupEmployee[], results: Results) {
+  const byAddress = new Map<string, Member[]>();
+  for (const [index, row] of rows.entries()) {
+    const family = findIchraFault(row) ?? toFamily(row);
+    if ('code' in family) results[index] = { error: family };
+    else {
+      const key = `${row.county} ${row.zipCode}`;
+      const members = byAddress.get(key) ?? [];
+      members.push({ index, row, employee: family.employee });
+      byAddress.set(key, members);
+    }
+    yield;
+  }
+  return [...byAddress.values()];
+}
+
+async function locateAll(
+  byAddress: readonly (readonly Member[])[],
+  markets: GroupMarkets,
+  results: Results,
+  signal: AbortSignal,
+): Promise<Neighbors[]> {
+  const places: Neighbors[] = [];
+  for (const [at, members] of byAddress.entries()) {
+    if (at % addressesPerTurn === 0) await nextTurn();
+    signal.throwIfAborted();
+    const location = await markets.locate(members[0]?.row ?? {});
+    if (location.kind === 'refused') {
+      for (const { index } of members)
+        results[index] = { error: { code: 'unknown-place', text: location.detail } };
+    } else if (location.kind === 'ambiguous')
+      places.push({ members, counties: location.counties, isAssumed: false });
+    else places.push({ members, counties: toCounties(location.county), isAssumed: location.isAssumed });
+  }
+  return places;
+}
+
+function* testAll(
+  request: GroupQuoteRequest,
+  members: readonly Member[],
+  [home, ...others]: readonly Home[],
+  results: Results,
+) {
+  if (home === undefined) return;
+  for (const { index, row, employee } of members) {
+    results[index] = testEmployee(request, row, employee, [home, ...others]);
+    yield;
+  }
+}
