@@ -70,7 +70,7 @@ test('leaves nothing behind when an export is incomplete', async () => {
   const before = await readdir(folder);
   expect(await run('--out', join(folder, 'cut.xlsx'))).toMatchObject({
     code: 1,
-    output: expect.stringContaining('The export lacks its end. Run the command again.'),
+    output: expect.stringContaining('The export is incomplete. Run the command again.'),
   });
   expect(await readdir(folder)).toEqual(before);
   expect(await run('--out', 'plans.txt')).toMatchObject({

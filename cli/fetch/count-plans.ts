@@ -18,7 +18,7 @@ export async function countPlans(
   states: ReadonlySet<string> | undefined,
 ): Promise<Map<string, number>> {
   const counts = await countByState(path, year);
-  if (counts.size === 0) throw new CliError(`${path} has no plans for ${year}. Check its address.`);
+  if (counts.size === 0) throw new CliError(`${path} has no plans for ${year}. Check its URL.`);
   if (states === undefined) return counts;
   const uncovered = [...states].filter((state) => !counts.has(state)).map((state) => stateNames[state]);
   if (uncovered.length > 0) {
@@ -35,7 +35,7 @@ export async function countPlans(
 async function countByState(path: string, year: number): Promise<Map<string, number>> {
   const tables = (await openTables(Bun.file(path))) ?? [];
   const file = tables.map(recognize).find((found) => found?.kind.name === 'Plan Attributes');
-  if (file === undefined) throw new CliError(`${path} is not a Plan Attributes PUF. Check its address.`);
+  if (file === undefined) throw new CliError(`${path} is not a Plan Attributes PUF. Check its URL.`);
   const { table, header, columns } = file;
   const counts = new Map<string, number>();
   for await (const rows of readBatches(table, { row: header.row, columns })) {

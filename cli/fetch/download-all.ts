@@ -83,7 +83,7 @@ async function warn(failed: Failed, path: string): Promise<boolean> {
 
 function describe({ source: { name, url, option }, reason }: Failed): string {
   const cause = toPrintable(reason).replace(/\.$/, '');
-  return `Could not download ${name}: ${cause}.\n  ${hidePasswords(url)} (to use another address: --${option} URL)`;
+  return `Could not download ${name}: ${cause}.\n  ${hidePasswords(url)} (to use a different URL: --${option} URL)`;
 }
 
 function describeFailures(

@@ -157,7 +157,7 @@ function findStrongValidator(headers: Headers): string | undefined {
 async function append(job: Download, response: Response, version: Version): Promise<Version> {
   await using file = await open(toPart(job), 'a');
   let bytes = (await file.stat()).size;
-  const describeEnd = () => `the download broke off after ${bytes.toLocaleString('en-US')} bytes`;
+  const describeEnd = () => `the download was interrupted after ${bytes.toLocaleString('en-US')} bytes`;
   try {
     for await (const chunk of response.body ?? []) {
       bytes += chunk.length;

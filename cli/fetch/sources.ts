@@ -57,7 +57,7 @@ const published = [
 export const addressOptions: Options = {
   'base-url': { value: 'URL', text: 'Download all files from this folder, under their published names.' },
   ...Object.fromEntries(
-    published.map(({ option, title }) => [option, { value: 'URL', text: `Address of the ${title}.` }]),
+    published.map(({ option, title }) => [option, { value: 'URL', text: `URL of the ${title}.` }]),
   ),
 };
 

@@ -56,7 +56,7 @@ export async function* readExport(api: Api, signal: AbortSignal, query = ''): As
     for await (const { bytes } of file.lines()) if (bytes !== undefined) yield bytes;
   } catch (cause) {
     signal.throwIfAborted();
-    throw new CliError(`The export broke off: ${toReason(cause)}. Run the command again.`, { cause });
+    throw new CliError(`The export was interrupted: ${toReason(cause)}. Run the command again.`, { cause });
   }
-  if (!file.isComplete) throw new CliError('The export lacks its end. Run the command again.');
+  if (!file.isComplete) throw new CliError('The export is incomplete. Run the command again.');
 }

@@ -296,7 +296,9 @@ test('files of CMS replace all values of a stored plan, also those that they no 
     return await run(`${header}\n2026,P,PPO,1/1/2026,$0,${end}`, benefits, '--replace');
   };
   await importYear('12/31/2026', 'P,Scan,Covered,$5', 'P,Visit,Covered,$6');
-  expect((await importYear('', 'P,Scan,Covered,$7')).output).toContain('keeps what the file lacks: Visit');
+  expect((await importYear('', 'P,Scan,Covered,$7')).output).toContain(
+    'keeps what is not in the file: Visit',
+  );
   expect([bodies()[0].validTo, copays()]).toEqual([undefined, ['Scan 7', 'Visit 6']]);
 });
 
@@ -401,7 +403,7 @@ test('names a revision that was damaged, and a plan that was deleted after the e
   for (const damaged of ['1.79609E+15', `r${revision}0`, `r${revision - 1}`]) {
     const text = prices('$35', '$90', revision).replaceAll(`r${revision}`, damaged);
     const { code, output } = await run(text, '--replace');
-    expect([code, output]).toEqual([1, expect.stringMatching(/revision: "|never had the revision/)]);
+    expect([code, output]).toEqual([1, expect.stringMatching(/revision: "|never had revision/)]);
   }
   await run(`{"revision":${revision},"delete":"example.com:P:2026"}`);
   const { output } = await run(prices('$35', '$90', revision), '--replace');
@@ -413,7 +415,7 @@ test('services and values that a table lacks stay, except with --remove-missing'
   await run(prices('$30', '$90'));
   const only = 'plan,planYear,benefit,copay\nP,2026,Scan review,$35';
   expect((await run(only)).output).toContain('add --replace');
-  const kept = 'keeps what the file lacks: Scan. To remove it, add --remove-missing.';
+  const kept = 'keeps what is not in the file: Scan. To remove it, add --remove-missing.';
   expect(await run(only, '--dry-run')).toMatchObject({
     code: 1,
     output: '',
@@ -452,7 +454,7 @@ test('a rate table changes only the rates that it mentions', async () => {
   const { code, output } = await run('plan,planYear,ratingArea,age 0\nP,2026,1,305', '--replace');
   expect([code, output]).toEqual([
     1,
-    expect.stringContaining('keeps what the file lacks: rating area 1 (age 21)'),
+    expect.stringContaining('keeps what is not in the file: rating area 1 (age 21)'),
   ]);
   expect(bodies()[0].premiums).toEqual([{ ratingArea: 1, counties: ['48201'], prices: { 0: 305, 21: 400 } }]);
 });
@@ -485,7 +487,7 @@ test('says which premiums belong to no plan', async () => {
     const { code, output, printed } = await run(premiums, ...options);
     expect([code, output + printed]).toEqual([
       1,
-      expect.stringContaining('there is no such plan, so its premiums are left out'),
+      expect.stringContaining('there is no such plan, so its rates were skipped'),
     ]);
   }
 });

@@ -81,7 +81,7 @@ export function explain({
   errors = [],
 }: Answer['problem'] = {}): string {
   if (type === 'urn:planbase:problem:already-exists')
-    return 'The plan is already stored, with other values. To replace it, add --replace.';
+    return 'The plan is already stored with different values. To replace it, add --replace.';
   const [first] = errors;
   return first === undefined ? detail : `${detail} ${first.pointer} ${first.detail}.`;
 }

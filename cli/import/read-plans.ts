@@ -123,7 +123,7 @@ function notJson(first: string): CliError {
   const isTable = /[,;\t]/.test(first) && !first.startsWith('<');
   return new CliError(
     isTable
-      ? 'The text looks like a table (CSV). Import it by the name of its file, not from standard input.'
+      ? 'The text looks like a table (CSV). Pass its file name instead of using standard input.'
       : 'The file does not begin with a JSON object or list. Convert it to JSON, with plans as in the example of POST /v1/plans.',
   );
 }

@@ -5,7 +5,7 @@ import { UnreadableCells } from './unreadable-cells.ts';
 
 const remedies = {
   replace: 'To change it, add --replace',
-  overwrite: 'To import it all the same, add --overwrite',
+  overwrite: 'To import it anyway, add --overwrite',
   'remove-missing': 'To remove it, add --remove-missing',
 } as const;
 

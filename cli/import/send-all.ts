@@ -9,8 +9,8 @@ const maxRetryDelayMs = 5_000;
 /** The API sends at least a blank line every `IMPORT_HEARTBEAT_MS`, 15 s by default. */
 const usualSilenceMs = 20_000;
 const buffered =
-  'Nothing has come back yet. A proxy in front of the API may collect the whole import before it forwards it: ' +
-  'switch that off (in nginx: proxy_request_buffering off; proxy_buffering off).';
+  'No response yet. A proxy in front of the API may be buffering the whole import: ' +
+  'turn that off (in nginx: proxy_request_buffering off; proxy_buffering off).';
 
 /** The API that gets the lines, and its tokens. */
 export interface Connection {

@@ -137,12 +137,12 @@ async function toNew(
   const twin = others.length > 0 ? await stored?.findAny(others) : undefined;
   if (twin !== undefined) {
     const other = '0'.repeat(twin.length - objectId.length) + id;
-    const text = `not imported, because there is a plan ${other}. If ${id} has lost its zeros, format the column as text`;
+    const text = `not imported, because there is a plan ${other}. If ${id} lost its leading zeros, format the column as text`;
     return { ...common, kind: 'kept', notes: [{ text }] };
   }
   if (plan !== undefined) return { ...common, kind: 'new', plan, notes: [] };
   // Only a table of premiums lacks the plan without a cell at fault.
-  const notes = cells.length > 0 ? [] : [{ text: 'there is no such plan, so its premiums are left out' }];
+  const notes = cells.length > 0 ? [] : [{ text: 'there is no such plan, so its rates were skipped' }];
   return { ...common, kind: 'invalid', notes };
 }
 
@@ -177,10 +177,10 @@ export async function decide(stated: StatedPlan, stored: StoredPlans, rules: Rul
     return { ...common, kind: 'kept', cells: all, notes: [note] };
   };
   if (revision !== newest.revision && !rules.overwrites && newest.actor !== rules.subject)
-    return keep([], `${newest.actor ?? 'somebody else'} has changed it`, 'overwrite');
+    return keep([], `${newest.actor ?? 'someone else'} has changed it`, 'overwrite');
   const base = await readBase(stated, newest, stored.revisions, rules.subject);
   if (base === undefined)
-    return keep(cells, `it never had the revision r${revision}. Export it again, or clear that column`);
+    return keep(cells, `it never had revision r${revision}. Export it again, or clear that column`);
   const mine = stated.convert(base, rules.removesMissing);
   if (mine.plan === undefined || mine.cells.some(({ isIgnored }) => isIgnored !== true))
     return keep(mine.cells, 'a cell cannot be read');
@@ -206,7 +206,7 @@ export async function decide(stated: StatedPlan, stored: StoredPlans, rules: Rul
       ...lines.map(noteStaying),
       ...(missing === ''
         ? []
-        : [{ text: `keeps what the file lacks: ${missing}`, remedy: 'remove-missing' as const }]),
+        : [{ text: `keeps what is not in the file: ${missing}`, remedy: 'remove-missing' as const }]),
     ],
   };
 }

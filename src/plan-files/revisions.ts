@@ -38,7 +38,7 @@ export class Revisions {
   /** Reads a plan that exists. */
   async readNewest(objectId: string, revision: number): Promise<NewestPlan> {
     const found = await this.#readRevision(objectId, revision);
-    if (found === undefined) throw new ExplainedError(`${objectId} has just changed. Try again.`);
+    if (found === undefined) throw new ExplainedError(`${objectId} just changed. Try again.`);
     const newest = { revision, plan: found.plan as Plan };
     if (found.operation !== 'repair') return { ...newest, actor: found.actor };
     const items = await this.#list(objectId, revision);

@@ -186,7 +186,7 @@ function changeTo(premiums: readonly Premium[], id: string, place: Place): Chang
 export function toFaultCell(place: Place, plan: string, fault: RateFault): UnreadableCell {
   const { column, value, problem, isImplausible } = fault;
   if (isImplausible === undefined) return { ...place, column, value, plan, problem };
-  return { ...place, column, value, plan, problem: `${problem}. Correct it, or confirm it`, isImplausible };
+  return { ...place, column, value, plan, problem: `${problem}. Correct or confirm it`, isImplausible };
 }
 
 /** Treats a deductible above its out-of-pocket maximum as unreadable: there is no plan without it. */

@@ -75,10 +75,10 @@ test('names what is wrong with a table', async () => {
   await expect(convert(unknown)).rejects.toThrow(
     'plans.csv has an unknown column "deductable"; did you mean "deductible"?',
   );
-  await expect(convert('plan,benefit\nP,Visit\n')).rejects.toThrow('lacks the column "planYear"');
+  await expect(convert('plan,benefit\nP,Visit\n')).rejects.toThrow('is missing the column "planYear"');
   expect((await convert('plan,planYear,benefit\n')).said).toEqual(['plans.csv has a header, but no plans.']);
   expect((await convert(table.replace('acupuncture', 'A B'))).said.join()).toContain(
-    'code: "A B" is not a known form',
+    'code: "A B" is not in a recognized format',
   );
   await expect(convert('id;name\n1;A\n')).rejects.toThrow('has no header with the columns');
   for (const header of ['age 0,Age 13', 'age 0,age 0']) {
@@ -144,18 +144,18 @@ test('uses no cell that contradicts another one', async () => {
 });
 
 test.each([
-  ['P,', '1.23457E+13,', 'plan: "1.23457E+13" is what a spreadsheet makes of a long number'],
+  ['P,', '1.23457E+13,', 'plan: "1.23457E+13" is a long number that a spreadsheet shortened'],
   ['1500', '1,500', 'Put numbers such as "1,500" in quotes'],
   ['1500', '#N/A', 'deductible: "#N/A" is an error: correct its formula'],
-  ['TX', 'Texes', 'state: "Texes" is not a known form'],
-  ['2026-01-01', '2/30/2026', 'validFrom: "2/30/2026" is no day'],
-  ['yes', 'constructor', 'covered: "constructor" is not a known form'],
+  ['TX', 'Texes', 'state: "Texes" is not in a recognized format'],
+  ['2026-01-01', '2/30/2026', 'validFrom: "2/30/2026" is not a valid date'],
+  ['yes', 'constructor', 'covered: "constructor" is not in a recognized format'],
   ['yes,$30', 'yes,Not covered', 'covered: "yes" contradicts the price "Not covered"'],
   ['yes,$30', 'no,$30', 'covered: "no" contradicts the price "$30"'],
-  ['$30,', '$30,$5', 'coinsurance: "$5" is not a known form'],
+  ['$30,', '$30,$5', 'coinsurance: "$5" is not in a recognized format'],
   ['yes,$30,', 'no,,20%', 'covered: "no" contradicts the price "20%"'],
-  ['P,2026', 'P,26', 'planYear: "26" is not a known form'],
-  ['1500,Visit,yes,$30,', '1,500,Visit,yes,$30', 'benefit: "500" is no name'],
+  ['P,2026', 'P,26', 'planYear: "26" is not in a recognized format'],
+  ['1500,Visit,yes,$30,', '1,500,Visit,yes,$30', 'benefit: "500" is not a name'],
   ['$30,', '$30,,', 'is in a row with 12 cells under 11 columns'],
   ['1500', '1.500', 'deductible: "1.500" may be 1500 or 1.5'],
   ['Visit', '', 'benefit: is empty, but the row has a covered'],
@@ -205,7 +205,7 @@ test('one file has one decimal sign, and one order of day and month', async () =
   expect(
     (await convert(`${both}\n${both.split('\n')[1]?.replace('P;', 'Q;').replace('12/31', '1/4')}`)).said,
   ).toEqual([
-    'plans.csv row 3, validFrom: "1/4/2026" may be in two months: write days as 2026-01-31 (plan Q).',
+    'plans.csv row 3, validFrom: "1/4/2026" could be month/day or day/month: write dates as 2026-01-31 (plan Q).',
   ]);
 });
 
@@ -240,7 +240,7 @@ test('reads headings above the columns, and names unknown networks', async () =>
 
 test('leaves out totals, and says so', async () => {
   const { plans, said } = await convert(withRows(visit, 'Total,,,,,,1500,,,$30,'));
-  expect([plans.length, said]).toEqual([1, ['plans.csv row 3 is left out: it has totals.']]);
+  expect([plans.length, said]).toEqual([1, ['plans.csv row 3 was skipped because it has totals.']]);
 });
 
 test('a plan may continue in another table, without its year', async () => {
@@ -257,7 +257,7 @@ test('the earlier sheet counts if a later one contradicts it', async () => {
   const { plans, said } = await convertFiles({ 'plans.xlsx': await writeExcelFile(sheets).toBuffer() });
   expect(plans).toMatchObject([{ benefits: [{ copay: 30 }] }]);
   expect(said).toEqual([
-    'plans.xlsx, sheet S1, row 2, copay: "$45" contradicts "$30" in sheet S0, row 2, which counts (plan P).',
+    'plans.xlsx, sheet S1, row 2, copay: "$45" contradicts "$30" in sheet S0, row 2, which is used (plan P).',
   ]);
 });
 

@@ -32,9 +32,10 @@ export function chooseCmsFiles(files: readonly CmsFile[]): CmsFiles {
   const findAll = (name: CmsKind['name']) => files.filter(({ kind }) => kind.name === name);
   const find = (name: CmsKind['name']): CmsFile | undefined => {
     const [file, other] = findAll(name);
-    return other === undefined ? file : refuse('Give one file of each kind.');
+    return other === undefined ? file : refuse('Import only one file of each kind.');
   };
-  if (find('Business Rules') !== undefined) refuse('Planbase does not read business rules: leave it out.');
+  if (find('Business Rules') !== undefined)
+    refuse('Planbase does not read business rules. Leave that file out.');
 
   const [rates, serviceAreas] = [find('Rate'), find('Service Area')];
   const landscapes = findAll('landscape');
@@ -71,7 +72,8 @@ export function chooseCmsFiles(files: readonly CmsFile[]): CmsFiles {
 
 function requireColumns({ table, kind, header, columns }: CmsFile): void {
   const missing = columns.findMissing(kind.needs);
-  if (missing !== undefined) throw new ExplainedError(`${nameTable(table)} lacks the column ${missing}.`);
+  if (missing !== undefined)
+    throw new ExplainedError(`${nameTable(table)} is missing the column ${missing}.`);
   // The landscape file repeats the names of columns that are not read.
   if (kind.name === 'landscape') return;
   const names = header.texts.map(normalize);

@@ -23,7 +23,7 @@ function findPlanYear({ table, columns }: CmsFile): number {
   const planYear = years.find((year) => years.includes(year - 1));
   if (planYear !== undefined) return planYear;
   throw new ExplainedError(
-    `${nameTable(table)} lacks the plan ids of two years, such as PlanID_2026 and PlanID_2027.`,
+    `${nameTable(table)} needs plan ID columns for two years, such as PlanID_2026 and PlanID_2027.`,
   );
 }
 

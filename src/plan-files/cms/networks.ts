@@ -14,7 +14,7 @@ export async function* readNetworks(file: CmsFile, states: States): Reader<Netwo
     if (network === undefined || directory === undefined) return;
     network.directory ??= directory;
     if (network.directory !== directory)
-      row.unreadable('NetworkURL', 'contradicts an earlier row, which counts');
+      row.unreadable('NetworkURL', 'contradicts an earlier row, which is used');
   });
   return networks;
 }

@@ -92,9 +92,9 @@ test('joins the two files, whose rows may have any order', async () => {
     },
   ]);
   expect(said).toEqual([
-    'benefits.csv row 4, IsCovered: "Maybe" is not a known form (plan 99990WY0010001-01).',
-    'attributes.csv row 3, PlanExpirationDate: "2/30/2027" is no day: write days as 2026-01-31 (plan 99990WY0010002-04).',
-    'attributes.csv row 3, URLForSummaryofBenefitsCoverage: "www.example.com" is not a known form (plan 99990WY0010002-04).',
+    'benefits.csv row 4, IsCovered: "Maybe" is not in a recognized format (plan 99990WY0010001-01).',
+    'attributes.csv row 3, PlanExpirationDate: "2/30/2027" is not a valid date: write dates as 2026-01-31 (plan 99990WY0010002-04).',
+    'attributes.csv row 3, URLForSummaryofBenefitsCoverage: "www.example.com" is not in a recognized format (plan 99990WY0010002-04).',
   ]);
 });
 
@@ -259,7 +259,7 @@ test('reads the files of state exchanges, which have no prices', async () => {
   ]);
   expect(said).toEqual([
     'benefits.csv row 1, CopayInnTier1 or CoinsInnTier1: is missing, so benefits have no prices.',
-    'benefits.csv row 2, LimitQty: "40" is not a known form (plan 99990WY0010001-01).',
+    'benefits.csv row 2, LimitQty: "40" is not in a recognized format (plan 99990WY0010001-01).',
   ]);
 });
 
@@ -315,7 +315,7 @@ test('says once which plans and benefits do not fit together', async () => {
   expect(plans).toHaveLength(4);
   expect(plans[0]).toMatchObject({ metalLevel: 'Gold', benefits: [{ code: 'primary-care' }] });
   expect(said).toEqual([
-    'attributes.csv row 3, PlanId: "99990WY0010001-01" is in an earlier row too, which counts.',
+    'attributes.csv row 3, PlanId: "99990WY0010001-01" is also in an earlier row, which is used.',
     'Benefits in benefits.csv whose plan is not in the Plan Attributes file (1): 99990WY0010009-01.',
     'Plans without benefits in benefits.csv (3): 99990WY0010002-01; 99990WY0010003-01; 99990WY0010004-01.',
   ]);
@@ -351,7 +351,7 @@ test('names files that do not make plans, and missing or repeated columns', asyn
   );
   const { IsCovered, ...uncertain } = benefit;
   await expect(convert(toTable(plan), toTable(uncertain))).rejects.toThrow(
-    'benefits.csv lacks the column IsCovered.',
+    'benefits.csv is missing the column IsCovered.',
   );
   await expect(convert(toTable(plan), toTable({ ...benefit, 'IS COVERED': 'No' }))).rejects.toThrow(
     'benefits.csv has two columns named IS COVERED.',

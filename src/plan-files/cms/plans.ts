@@ -55,7 +55,7 @@ async function* readAttributes(file: CmsFile, states: States): Reader<OpenPlans>
     const plan = readPlan(row, id);
     const years = getOrAdd(plans, id, () => []);
     if (years.some(({ planYear }) => planYear === plan.planYear))
-      row.unreadable('PlanId', 'is in an earlier row too, which counts');
+      row.unreadable('PlanId', 'is also in an earlier row, which is used');
     else years.push({ ...plan, place, benefits: [], cells: cells.splice(0) });
   });
   return plans;

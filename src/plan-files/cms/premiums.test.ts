@@ -246,7 +246,7 @@ test('names a county with two rating areas, but only in a state with service are
   expect(await convertPlaces({ tables })).toEqual({
     places: [{ ratingArea: 1, counties: ['56001'] }],
     said: [
-      'table1.csv row 4, Rating Area: "2" is a second rating area of county 56003.',
+      'table1.csv row 4, Rating Area: "2" is a second rating area for county 56003.',
       'Counties without a rating area in table1.csv (1): 56003.',
     ],
   });

@@ -57,7 +57,7 @@ export async function* readRatingAreas(files: readonly CmsFile[], states: States
         }));
         own.isListedWhole ||= row.has('ZipCode') && prefix !== '';
         if (area === undefined || getOrAdd(own.areas, prefix, () => area) === area) continue;
-        const problem = `is a second rating area of ${prefix === '' ? `county ${code}` : `ZIP code ${prefix}`}`;
+        const problem = `is a second rating area for ${prefix === '' ? `county ${code}` : `ZIP code ${prefix}`}`;
         getOrAdd(own.conflicts, prefix, () => ({
           ...place,
           column: 'Rating Area',

@@ -75,7 +75,7 @@ export async function* requireUtf8(source: Chunks): AsyncGenerator<string, void,
       return decoder.decode(chunk, { stream: chunk !== undefined });
     } catch (cause) {
       const hint = 'In Excel, save it as "CSV UTF-8"; in an editor, with the encoding UTF-8.';
-      throw new ExplainedError(`The file has letters that are not in UTF-8. ${hint}`, { cause });
+      throw new ExplainedError(`The file has characters that are not valid UTF-8. ${hint}`, { cause });
     }
   };
   for await (const chunk of source) yield decode(chunk);

@@ -195,7 +195,7 @@ export class Row {
   #contradict(column: string, { row, cell }: Found, other: Found, isIgnored = false): void {
     const { place } = other.row;
     const sheet = place.sheet === row.place.sheet ? '' : `sheet ${place.sheet}, `;
-    const problem = `contradicts "${textOf(other.cell)}" in ${sheet}row ${place.row}${isIgnored ? ', which counts' : ''}`;
+    const problem = `contradicts "${textOf(other.cell)}" in ${sheet}row ${place.row}${isIgnored ? ', which is used' : ''}`;
     this.#report({ ...row.place, column, value: textOf(cell), problem, ...(isIgnored && { isIgnored }) });
   }
 }

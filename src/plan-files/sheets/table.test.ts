@@ -47,7 +47,7 @@ test.each([
   ],
   ['an understated size', withField(24, 100), 'rates.zip is damaged or incomplete'],
   ['a huge size', withField(24, 3 * 2 ** 30), 'more than 2 GiB'],
-  ['a password', withField(8, 0x80001), 'has a password'],
+  ['a password', withField(8, 0x80001), 'is password-protected'],
   ['no table', pack({ 'plans.json': '{}' }), 'contains no CSV or xlsx file'],
   ['nothing', pack({}), 'contains no CSV or xlsx file'],
   ['another archive', pack({ 'a.csv': rates, 'more.zip': '' }), 'contains another archive, more.zip'],

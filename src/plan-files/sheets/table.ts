@@ -46,8 +46,10 @@ async function openIfZip(file: Blob, name: string): Promise<ZipEntry[] | undefin
   if (mark !== 'd0cf11e0') return undefined;
   // Excel keeps a workbook with a password in the container of its old format.
   if (new TextDecoder('utf-16le').decode(await file.arrayBuffer()).includes('EncryptedPackage'))
-    throw new ExplainedError(`${name} has a password. Open it in Excel, remove the password, and save it.`);
-  throw new ExplainedError(`${name} is in the format of Excel 97-2003. ${saveAsXlsx}`);
+    throw new ExplainedError(
+      `${name} is password-protected. Open it in Excel, remove the password, and save it.`,
+    );
+  throw new ExplainedError(`${name} is an Excel 97-2003 file. ${saveAsXlsx}`);
 }
 
 /** OpenDocument files have a `mimetype`; `readWorkbook` says what to do with them. */

@@ -16,11 +16,11 @@ function explain(value: string): string {
   if (value.startsWith('#')) return 'is an error: correct its formula in the spreadsheet';
   if (value.startsWith('=')) return 'has no result: open the file in a spreadsheet and save it there';
   if (/^\d[\d.,]*E\+\d+$/i.test(value))
-    return 'is what a spreadsheet makes of a long number: format the column as text, and enter it again';
+    return 'is a long number that a spreadsheet shortened: format the column as text, and enter it again';
   const [number = ''] = /[\d.,]+/.exec(value) ?? [];
   if (isEither(number))
     return `may be ${number.replace(/[.,]/, '')} or ${Number(number.replace(',', '.'))}: write it without a comma or point, or with two decimals`;
   if (/^\d{1,2}[/-]\d{1,2}[/-]\d{2,4}$/.test(value))
-    return `${readDay(value) === undefined ? 'is no day' : 'may be in two months'}: write days as 2026-01-31`;
-  return 'is not a known form';
+    return `${readDay(value) === undefined ? 'is not a valid date' : 'could be month/day or day/month'}: write dates as 2026-01-31`;
+  return 'is not in a recognized format';
 }

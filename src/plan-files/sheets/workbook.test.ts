@@ -219,7 +219,7 @@ function withCells(references: readonly string[], after = ''): Uint8Array {
 }
 
 test.each<[string, Uint8Array | string, string]>([
-  ['a password', Buffer.from('\uCFD0\uE011EncryptedPackage', 'utf16le'), 'plans.xlsx has a password.'],
+  ['a password', Buffer.from('\uCFD0\uE011EncryptedPackage', 'utf16le'), 'plans.xlsx is password-protected.'],
   ['an old workbook', Uint8Array.fromHex('d0cf11e0a1b11ae1'), 'Excel 97-2003'],
   [
     'an OpenDocument file',

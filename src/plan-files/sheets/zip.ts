@@ -40,7 +40,7 @@ export async function openZip(archive: Blob, name: string): Promise<ZipEntry[]> 
   if (files.length > maxEntries)
     throw new ExplainedError(`${name} contains more than 10,000 files. Unpack it, and import its tables.`);
   if (files.some(({ encrypted }) => encrypted))
-    throw new ExplainedError(`${name} has a password. Unpack it, and import its tables.`);
+    throw new ExplainedError(`${name} is password-protected. Unpack it, and import its tables.`);
   if (files.reduce((sum, { uncompressedSize }) => sum + uncompressedSize, 0) > maxUnpackedBytes)
     throw new ExplainedError(`${name} unpacks to more than 2 GiB. Import its tables as CSV files.`);
   return files.map((file) => ({

@@ -182,7 +182,7 @@ export function findHeaderFaults(names: readonly string[]): readonly string[] {
   return [
     ...[...twice].map((name) => `has two columns "${name}". Name the network of the second one`),
     ...sortColumns(names).unknown.map((name) => `has an unknown column "${name}"${suggest(name)}`),
-    ...missing.map((name) => `lacks the column "${name}"`),
+    ...missing.map((name) => `is missing the column "${name}"`),
   ];
 }
 
@@ -200,5 +200,5 @@ function suggest(name: string): string {
   const [nearest = ''] = knownColumns.toSorted((a, b) => likeness(b) - likeness(a));
   return likeness(nearest) > 0.5
     ? `; did you mean "${nearest}"?`
-    : `. Delete it or, to store its texts, name it "attribute ${name}"`;
+    : `. Delete it or, to store its values, name it "attribute ${name}"`;
 }

@@ -88,7 +88,7 @@ class Grouping {
     for await (const { cells, place } of readRows(table, frame)) {
       const number = place.row;
       if (isTotal(cells, columns)) {
-        this.#note(`${nameTable(table)} row ${number} is left out: it has totals.`);
+        this.#note(`${nameTable(table)} row ${number} was skipped because it has totals.`);
         continue;
       }
       for (const at of measured) if (typeof cells[at] === 'string') this.#notation.add(cells[at]);
@@ -101,8 +101,8 @@ class Grouping {
     }
     if (inherited > 0)
       this.#note(
-        `${nameTable(table)} rows without a plan: ${inherited}. They count to the plan above them. To fill the column in ` +
-          'Excel, select it, press F5, choose Special and Blanks, type = and the arrow up, and press Ctrl+Enter.',
+        `${nameTable(table)} rows without a plan: ${inherited}. They were assigned to the plan above them. To fill the column in ` +
+          'Excel, select it, press F5, choose Special and Blanks, type =, press the Up arrow, and press Ctrl+Enter.',
       );
     return [{ table, frame, plans }];
   }
@@ -140,7 +140,7 @@ class Grouping {
     const problem =
       current === undefined
         ? 'no plan is above it'
-        : `the plan above it, ${current.id}, has this service already`;
+        : `the plan above it, ${current.id}, already has this service`;
     return (
       `${nameTable(table)} row ${row} has no plan, and ${problem}. Were the rows sorted? Undo that, or export the ` +
       'plans again: each row then names its plan.'

@@ -60,7 +60,7 @@ export class PlanTable {
   add({ plan, revision }: PlanAtRevision): string | undefined {
     this.#org ??= plan._org;
     if (plan._org !== this.#org)
-      return `it belongs to ${plan._org}. Export each organisation to a file of its own`;
+      return `it belongs to ${plan._org}. Export each organization to a separate file`;
     const loss = findLoss(plan);
     if (loss !== undefined) return loss;
     for (const sheet of [this.#plans, this.#premiums]) {

@@ -68,7 +68,7 @@ test('two rates for one age are a contradiction', async () => {
 test.each([
   ['P,2026,1,01001,300,900,1,200', 'Put numbers such as "1,500" in quotes'],
   ['P,2026,1,48201,300,900,1200', 'counties: "48201" is not in AL'],
-  ['P,2026,1,Autauga,300,900,1200', 'counties: "Autauga" is not a known form'],
+  ['P,2026,1,Autauga,300,900,1200', 'counties: "Autauga" is not in a recognized format'],
   [',2026,1,01001,300,900,1200', 'row 2, plan: is empty'],
   ['Q,2026,1,01001,300,900,1200', 'Plan P has no rates'],
   ['', 'rates.csv has a header, but no rates'],

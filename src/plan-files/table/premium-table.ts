@@ -93,7 +93,7 @@ export async function readRateTables(tables: readonly Table[]) {
       if (isTotal(each.cells, each.columns)) {
         findings.push({
           kind: 'note',
-          text: `${nameTable(table)} row ${each.place.row} is left out: it has totals.`,
+          text: `${nameTable(table)} row ${each.place.row} was skipped because it has totals.`,
         });
         continue;
       }
@@ -122,12 +122,12 @@ function toColumns(table: Table, { texts }: Header): ReadonlyMap<string, number>
     const name = columnNames.get(squash(text));
     if (name === undefined)
       throw refuse(
-        `has the column "${text}", which is unknown in a rate table. Delete it, or name it as an export does, such as "age 21"`,
+        `has the column "${text}", which a rate table cannot have. Delete it, or use a name from an export, such as "age 21"`,
       );
     if (columns.has(name)) throw refuse(`has the column "${name}" twice. Delete one`);
     columns.set(name, at);
   }
-  if (!columns.has('planYear')) throw refuse('lacks the column "planYear"');
+  if (!columns.has('planYear')) throw refuse('is missing the column "planYear"');
   return columns.set(afterLastColumn, texts.length);
 }
 

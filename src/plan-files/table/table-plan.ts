@@ -126,7 +126,7 @@ function isShifted({ cells, columns, place }: TableRow, report: (cell: Unreadabl
   if (!isLong && !/^\d{3}(?:\.\d+)?$/.test(benefit)) return false;
   const problem = isLong
     ? `is in a row with ${cells.length} cells under ${width} columns. Put numbers such as "1,500" in quotes`
-    : 'is no name. Is it a part of a number, such as "1,500" without quotes?';
+    : 'is not a name. Is it part of a number, such as "1,500" without quotes?';
   report({ ...place, column: 'benefit', value: benefit, problem });
   return true;
 }

@@ -49,8 +49,8 @@ test('stored variants follow variant 01, unless their rows say something new', a
   expect(await change(['01', 420], ['04', 430])).toEqual({
     rates: ['S-04 400', 'S-01 400'],
     said: [
-      expect.stringContaining('row 3, plan: "S-04" has other rates than S-01 in row 2'),
-      expect.stringContaining('row 2, plan: "S-01" has other rates than S-04 in row 3'),
+      expect.stringContaining('row 3, plan: "S-04" has different rates than S-01 in row 2'),
+      expect.stringContaining('row 2, plan: "S-01" has different rates than S-04 in row 3'),
     ],
   });
 });

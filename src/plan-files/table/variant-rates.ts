@@ -110,7 +110,7 @@ function differs(a: TableRates, b: TableRates): boolean {
 function refuse(first: TableRates, rivals: readonly TableRates[]): TableRates[] {
   return [...rivals, first].map((rates) => {
     const other = rates === first ? (rivals[0] ?? first) : first;
-    const problem = `has other rates than ${other.id} in row ${other.place.row}, but the variants of a plan share theirs`;
+    const problem = `has different rates than ${other.id} in row ${other.place.row}, but all variants of a plan have the same rates`;
     const cell = { ...rates.place, column: 'plan', value: rates.id, plan: rates.id, problem };
     const change: ChangeRates = (plan, rules) => ({
       premiums: plan.premiums ?? [],
