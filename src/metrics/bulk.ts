@@ -25,11 +25,11 @@ export function measureBulks(metrics: Metrics) {
     ['result'],
   );
   for (const result of ['done', 'conflict', 'rejected', 'unfinished']) items.with({ result });
-  const size = metrics.histogram('planbase_bulk_items', 'Items of a bulk.', sizes);
-  const length = metrics.histogram('planbase_bulk_bytes', 'Bytes of a bulk.', byteSizes);
+  const size = metrics.histogram('planbase_bulk_items', 'Items per bulk request.', sizes);
+  const length = metrics.histogram('planbase_bulk_bytes', 'Bytes per bulk request.', byteSizes);
   const duration = metrics.histogram(
     'planbase_bulk_duration_seconds',
-    'Time from sending a bulk to its response or failure.',
+    'Duration of a bulk request, including failed ones.',
     shortSeconds,
   );
   return {

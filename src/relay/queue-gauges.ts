@@ -50,7 +50,7 @@ const gauges: readonly SnapshotGauge<Pipeline>[] = [
   },
   {
     name: 'planbase_redis_memory_limit_bytes',
-    help: 'Memory limit of Redis (maxmemory), if there is one. Above 90 %, creates and writes that enlarge a plan are rejected.',
+    help: 'Memory limit of Redis (maxmemory), if there is one. Above 90%, creates and writes that enlarge a plan are rejected.',
     of: ({ memory }) => (memory.limitBytes > 0 ? memory.limitBytes : undefined),
   },
   {
@@ -81,7 +81,7 @@ const gauges: readonly SnapshotGauge<Pipeline>[] = [
   },
   {
     name: 'planbase_dead_letters_redriving',
-    help: 'Dead letters that are waiting to be published again.',
+    help: 'Always 0; kept for compatibility.',
     of: ({ deadLetters }) => deadLetters.redriving,
   },
   {
@@ -92,17 +92,17 @@ const gauges: readonly SnapshotGauge<Pipeline>[] = [
   },
   {
     name: 'planbase_drift_buckets',
-    help: 'Buckets with different checksums in the last run of anti-entropy.',
+    help: 'Buckets with different checksums in the last anti-entropy run.',
     of: ({ drift }) => drift?.buckets,
   },
   {
     name: 'planbase_drift_plans',
-    help: 'Plans that differed, or had externally written documents, in the last run of anti-entropy.',
+    help: 'Plans that differed, or had externally written documents, in the last anti-entropy run.',
     of: ({ drift }) => drift?.plans,
   },
   {
     name: 'planbase_drift_documents',
-    help: 'Externally written documents that the last run of anti-entropy found.',
+    help: 'Externally written documents found in the last anti-entropy run.',
     of: ({ drift }) => drift?.documents,
   },
   {
@@ -117,12 +117,12 @@ const gauges: readonly SnapshotGauge<Pipeline>[] = [
   },
   {
     name: 'planbase_drift_seen_age_seconds',
-    help: 'Time since the last run of anti-entropy.',
+    help: 'Time since the last anti-entropy run.',
     of: ({ nowMs, drift }) => drift && Math.max(nowMs - drift.seenMs, 0) / 1_000,
   },
   {
     name: 'planbase_history_lost',
-    help: 'Whether the index of the history was lost, with revisions that were stored only there: 1 or 0.',
+    help: 'Whether the history index was lost, with revisions that were stored only there: 1 or 0.',
     of: ({ historyLost }) => Number(historyLost !== undefined),
   },
   {
@@ -142,7 +142,7 @@ const gauges: readonly SnapshotGauge<Pipeline>[] = [
   },
   {
     name: 'planbase_rebuild_rejections',
-    help: 'Plans that the new index of the rebuild has rejected.',
+    help: 'Plans rejected by the new index during a rebuild.',
     of: ({ rebuild }) => rebuild?.rejections.length,
   },
 ];
@@ -160,10 +160,8 @@ export function measurePipeline(
   leading: () => boolean,
   streamBytes: number,
 ): void {
-  metrics.gauge(
-    'planbase_stream_limit_bytes',
-    'Maximum bytes of the stream; at this size writes are rejected.',
-    () => (leading() ? streamBytes : undefined),
+  metrics.gauge('planbase_stream_limit_bytes', 'Stream size at which writes are rejected.', () =>
+    leading() ? streamBytes : undefined,
   );
   metrics.snapshot(async () => (leading() ? await readIfAvailable(store) : undefined), gauges);
 }

@@ -246,22 +246,18 @@ function measureApi(
   );
   metrics.gauge(
     'planbase_issuer_keys_age_seconds',
-    "Age of the issuer's keys, of several issuers the oldest; -1 before the first fetch.",
+    'Age of the oldest cached signing keys; -1 before the first fetch.',
     () => {
       const agesMs = keys.map(({ ageMs }) => ageMs ?? Number.NaN);
       return agesMs.some(Number.isNaN) ? -1 : Math.max(...agesMs) / 1_000;
     },
   );
   metrics.gauge('planbase_event_streams_open', 'Open event streams.', () => limits['event streams'].total);
-  metrics.gauge(
-    'planbase_limited_requests',
-    'Requests that count towards a limit of the process, by limit.',
-    () => [
-      [{ limit: 'exports' }, limits.exports.total],
-      [{ limit: 'imports' }, limits.imports.total],
-      [{ limit: 'waits' }, limits.waits.total],
-      [{ limit: 'searches' }, limits.searches.total],
-      [{ limit: 'cursors' }, cursors.size],
-    ],
-  );
+  metrics.gauge('planbase_limited_requests', 'Current usage of each per-process request limit.', () => [
+    [{ limit: 'exports' }, limits.exports.total],
+    [{ limit: 'imports' }, limits.imports.total],
+    [{ limit: 'waits' }, limits.waits.total],
+    [{ limit: 'searches' }, limits.searches.total],
+    [{ limit: 'cursors' }, cursors.size],
+  ]);
 }
