@@ -58,7 +58,7 @@ export class AuditReport {
 
   stalled(wanted: number): void {
     this.#bar.say(`No repair has finished in the last minute; pending: ${wanted}.`);
-    this.#bar.say('Check that a relay and the consumers are running.');
+    this.#bar.say('Check that the search and history consumers are running.');
   }
 
   /**

@@ -22,13 +22,13 @@ const usual = [
 ] as readonly Setting<unknown>[];
 
 const head = `# Settings
-Generated from the table in \`src/config\` by \`npm run generate\`. Change the table instead.
+<!-- Generated from src/config by npm run generate. -->
 
-Settings are environment variables, read once when a process starts. An empty variable counts as not set. To read a value from a file, such as a container secret, append \`_FILE\` to the name: \`REDIS_URL_FILE=/run/secrets/redis_url\`.
+Settings are environment variables, read once at startup. An empty variable counts as unset. To read a value from a file, such as a container secret, append \`_FILE\` to its name: \`REDIS_URL_FILE=/run/secrets/redis_url\`. [limits.md](limits.md) describes what happens when a request exceeds a limit.
 
-If settings are invalid, the process lists all errors and exits with 1, a command with 2. At each start, the log warns about dangerous values and about unknown variables that look like a setting (\`check settings\`). Ranges are whole numbers.
+If any setting is invalid, the process lists every error and exits with code 1 (2 for commands). It also logs a warning for risky values and for variables that look like misspelled settings. Numeric ranges are whole numbers.
 
-## Settings that you need
+## Common settings
 `;
 
 /** Returns the documentation page of all settings, in Markdown. */
@@ -37,11 +37,11 @@ export function renderSettings(): string {
     const rest = Object.values(section).filter((each) => !usual.includes(each));
     return `\n### ${title}\n${renderTable(rest)}`;
   });
-  return `${head}${renderTable(usual)}\n## Leave alone unless a page tells you\n${others.join('').trimStart()}`;
+  return `${head}${renderTable(usual)}\n## Advanced settings\n${others.join('').trimStart()}`;
 }
 
 function renderTable(rows: readonly Setting<unknown>[]): string {
-  return `| variable | default | allowed | meaning |\n|---|---|---|---|\n${rows.map(renderRow).join('\n')}\n`;
+  return `| Variable | Default | Allowed values | Description |\n|---|---|---|---|\n${rows.map(renderRow).join('\n')}\n`;
 }
 
 function renderRow({ name, field, fallback, isRequired, description }: Setting<unknown>): string {
@@ -52,5 +52,5 @@ function renderRow({ name, field, fallback, isRequired, description }: Setting<u
 
 /** Formats a large number in groups of three digits. */
 function groupDigits(text: string): string {
-  return /^\d{5,}$/.test(text) ? Number(text).toLocaleString('en').replaceAll(',', ' ') : text;
+  return /^\d{5,}$/.test(text) ? Number(text).toLocaleString('en-US') : text;
 }
