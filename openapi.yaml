@@ -1151,6 +1151,74 @@ paths:
         '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
 
+  /v1/markets/{state}/{planYear}/positions:
+    get:
+      operationId: listPositions
+      tags: [quotes]
+      summary: Rank a state's plans in each rating area
+      description: >-
+        Returns each medical plan that one person without tobacco use can buy, with its monthly premium in each rating area,
+        its rank in its metal level, its distance from the lowest plan and from the benchmark, and its change since last
+        year. A plan is ranked against all plans that are sold anywhere in the rating area; add `county` to rank it against
+        those of one county.
+      security:
+        - oauth: ['plans:read']
+      parameters:
+        - name: state
+          in: path
+          required: true
+          description: The state's postal code.
+          schema: { $ref: '#/components/schemas/State' }
+        - name: planYear
+          in: path
+          required: true
+          description: The plan year.
+          schema: { type: integer, minimum: 1900, maximum: 2999 }
+          example: 2027
+        - name: age
+          in: query
+          description: The person's age, in both years. Catastrophic plans appear only below 30.
+          schema: { type: integer, minimum: 0, maximum: 120, default: 40 }
+        - name: market
+          in: query
+          description: The small-group market requires `quarter`.
+          schema: { type: string, enum: [individual, small-group], default: individual }
+        - name: quarter
+          in: query
+          description: Only for the small-group market. The rates of the quarter's first day apply, in both years.
+          schema: { type: integer, minimum: 1, maximum: 4 }
+        - name: exchange
+          in: query
+          description: With `any`, plans that are sold only off-exchange are ranked, too.
+          schema: { type: string, enum: ['on', any], default: 'on' }
+        - name: metalLevel
+          in: query
+          description: Only plans of this metal level. Bronze includes Expanded Bronze.
+          schema: { $ref: '#/components/schemas/Words' }
+          example: Silver
+        - name: county
+          in: query
+          description: Only this county of the state.
+          schema: { $ref: '#/components/schemas/County' }
+        - name: org
+          in: query
+          description: The organization, if it is not that of the token.
+          schema: { $ref: '#/components/schemas/Org' }
+        - $ref: '#/components/parameters/ChangeToken'
+      responses:
+        '200':
+          description: The positions.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/MarketPositions' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
   /v1/changes:
     get:
       operationId: changes
@@ -2741,6 +2809,97 @@ components:
               reason: { type: integer, minimum: 0, maximum: 99, description: The `ReasonForCrosswalk` code from the CMS Plan ID Crosswalk. }
               counties: { type: array, minItems: 1, maxItems: 400, items: { $ref: '#/components/schemas/County' }, description: Omit for all counties in the state. }
               zipCodes: { type: array, minItems: 1, maxItems: 1000, items: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits }, description: Omit for entire counties. }
+    MarketPositions:
+      type: object
+      additionalProperties: false
+      required: [state, planYear, market, age, ratingAreas, assumptions, items]
+      properties:
+        state: { type: string, example: TX }
+        planYear: { type: integer, format: int32 }
+        market: { type: string, enum: [individual, small-group] }
+        quarter: { type: integer, format: int32 }
+        age: { type: integer, format: int32 }
+        ratingAreas:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [ratingArea, counties, benchmarks]
+            properties:
+              ratingArea: { type: integer, format: int32, description: 'Where plans name different areas for a place, the one that most name.' }
+              counties: { type: array, items: { $ref: '#/components/schemas/County' }, description: Those in which stored plans are sold. }
+              benchmarks:
+                type: array
+                description: A benchmark belongs to a county or ZIP code, so an area can have several. Empty for small groups.
+                items:
+                  type: object
+                  additionalProperties: false
+                  required: [counties]
+                  properties:
+                    counties: { type: array, items: { $ref: '#/components/schemas/County' }, description: A county whose benchmark differs by ZIP code is listed with each one. }
+                    premium: { $ref: '#/components/schemas/Dollars', description: 'For essential health benefits only, as in a quote.' }
+                    reason: { $ref: '#/components/schemas/NoBenchmarkReason', description: Why there is no `premium`. }
+                    objectId: { type: string, description: 'The benchmark plan, or the plan that is the reason.' }
+        assumptions: { type: array, items: { $ref: '#/components/schemas/Note' }, description: What is missing or assumed. Show these with the ranks. }
+        items:
+          type: array
+          description: Each plan once, by `objectId`.
+          items:
+            type: object
+            additionalProperties: false
+            required: [objectId, positions]
+            properties:
+              objectId: { type: string }
+              planName: { type: string }
+              issuer: { type: string }
+              metalLevel: { type: string }
+              planType: { type: string }
+              variant: { type: string, description: '`00` if the plan is sold only off-exchange.' }
+              positions:
+                type: array
+                description: One for each rating area, or for each premium if the plan has several in one area. Empty if it has no rates for any county.
+                items: { $ref: '#/components/schemas/AreaPosition' }
+    AreaPosition:
+      type: object
+      description: A plan in one rating area. Amounts are dollars a month.
+      additionalProperties: false
+      required: [ratingArea, countyCount, isWholeArea]
+      properties:
+        ratingArea: { type: integer, format: int32 }
+        countyCount: { type: integer, format: int32, description: The number of the area's counties in all or part of which the plan is sold. }
+        isWholeArea: { type: boolean, description: Whether it is sold wherever in the area any stored plan is. }
+        premium: { $ref: '#/components/schemas/Dollars' }
+        noPremium: { type: string, enum: [needs-zip-code, unknown-rate, no-family-tier, missing-variant], description: 'Why there is no premium, and so no comparison.' }
+        rank: { type: integer, format: int32, description: '1 is the lowest premium of the metal level. Ties share a rank: 1, 2, 2, 4. Absent without a metal level.' }
+        rankedCount: { type: integer, format: int32, description: The number of plans that are ranked together. }
+        unpricedCount: { type: integer, format: int32, description: The number of other plans of the metal level in the area whose premium is unknown. }
+        aboveLowest: { $ref: '#/components/schemas/Dollars' }
+        aboveBenchmark:
+          type: object
+          description: The premium minus the benchmark, wherever in the area the plan is sold. A benchmark counts only essential health benefits, so even its own plan can be above it.
+          additionalProperties: false
+          required: [min, max]
+          properties:
+            min: { type: number, format: double }
+            max: { type: number, format: double }
+        noBenchmark: { $ref: '#/components/schemas/NoBenchmarkReason', description: Why one of those places has no benchmark. }
+        previous:
+          type: array
+          description: >-
+            Last year's plan in the same places, according to the stored crosswalk or else the same id. If several plans were
+            merged into this one, only the one with the same id is listed; if none has it, all are. Empty if none is stored.
+          items:
+            type: object
+            additionalProperties: false
+            required: [objectId]
+            properties:
+              objectId: { type: string }
+              premium: { $ref: '#/components/schemas/Dollars', description: Absent if it is unknown. }
+              change: { type: number, format: double }
+              changePercent: { type: number, format: double, example: 8.25 }
+    NoBenchmarkReason:
+      type: string
+      enum: [undeclared-market, missing-plan, no-silver-plan, no-dental-plan, needs-zip-code, unknown-rate, unknown-ehb-share, unknown-child-dental]
     QuoteRequest:
       type: object
       description: A household and where it lives. Send `county`, `zipCode` or both.
@@ -2964,10 +3123,7 @@ components:
           type: string
           enum: [estimated, income-too-low, income-too-high, other-program, unknown-year, unknown-state, no-benchmark]
           description: Unless it is `estimated`, plans are shown at full price.
-        reason:
-          type: string
-          enum: [undeclared-market, missing-plan, no-silver-plan, no-dental-plan, needs-zip-code, unknown-rate, unknown-ehb-share, unknown-child-dental]
-          description: Why the status is `no-benchmark`.
+        reason: { $ref: '#/components/schemas/NoBenchmarkReason', description: Why the status is `no-benchmark`. }
         detail: { type: string, description: 'The result, worded for the shopper.' }
         credit: { $ref: '#/components/schemas/Dollars', description: The monthly credit. Absent if it is unknown. }
         benchmark: { $ref: '#/components/schemas/Dollars', description: The monthly premium for essential health benefits in the second-lowest-cost silver plan. }

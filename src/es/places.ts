@@ -27,3 +27,6 @@ export const soldIn = (county: string): Query =>
 
 /** Matches plans that are sold in a part of a county, or at other rates there. */
 export const soldInPartOf = (county: string): Query => nested(partOf(county));
+
+/** Matches plans that are sold in a state, given by the first two digits of its counties. */
+export const soldInState = (fips: string): Query => nested({ prefix: { 'premiums.places': fips } });

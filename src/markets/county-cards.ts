@@ -1,11 +1,8 @@
 import { measureRateCard, type PlanCard, type RateCard, toPlanCard, toRateCard } from '../plan/rate-card.ts';
 import type { Change, Entry, Source } from './entry.ts';
-import { findPlans, maxCountyPlans, readPlans, tooManyPlans } from './find-plans.ts';
+import { findPlans, maxCardBytes, maxCountyPlans, readPlans, tooManyPlans } from './find-plans.ts';
 import { isSoldIn, noYear } from './sale.ts';
 import type { SharedCards } from './shared-cards.ts';
-
-/** Bounds the memory that one load takes, whatever the size of the cache. */
-const maxCardBytes = 128 * 1024 * 1024;
 
 /** The rate cards of one county and year. */
 export class CountyCards implements Entry {

@@ -28,7 +28,7 @@ export interface Change {
 
 /** Something that is loaded once, and from then on kept current by the tail. */
 export interface Entry {
-  /** An estimate of its memory, without shared plan cards. */
+  /** An estimate of its memory, without shared plan cards; 0 if it is empty. Once loaded, only `apply` changes it. */
   readonly bytes: number;
   load(source: Source): Promise<void>;
   /** Is also called during the load. */

@@ -1,4 +1,5 @@
 import { findCountyPlans } from '../es/lists/county-plans.ts';
+import type { PageBounds } from '../es/pages.ts';
 import { Failure } from '../lib/failure.ts';
 import { inGroups } from '../lib/groups.ts';
 import type { Plan } from '../plan/types.ts';
@@ -9,14 +10,23 @@ import { isSoldIn, noYear, toSale } from './sale.ts';
 
 /** Counts each variant. One search returns no more. */
 export const maxCountyPlans = 9_999;
+/** Bounds the memory that one load takes, whatever the size of the cache. */
+export const maxCardBytes = 128 * 1024 * 1024;
 /** Bounds the stored plans that a load holds in memory, and the time for which it keeps other requests waiting. */
 const batchSize = 16;
 
 export const tooManyPlans = (): Failure =>
   new Failure(
     'malformed-parameter',
-    'This county has too many plans to price at once. Name one planYear and one org.',
+    'This county has too many plans to price at once. Specify one planYear and one org.',
   );
+
+/** Other requests may wait for a load, so none of them can cancel its search. */
+export const toBounds = ({ searchTimeoutMs }: Source): PageBounds => ({
+  limit: maxCountyPlans,
+  timeoutMs: searchTimeoutMs,
+  signal: new AbortController().signal,
+});
 
 /**
  * Calls `take` with the year of each plan that is sold in a county, apart from those in `source.changed`.
@@ -36,12 +46,7 @@ export async function findPlans(
   const unread = [...ids].filter((id) => !unindexed.has(id));
   await readPlans(source, unread, (id, plan) => unindexed.set(id, toSale(plan)));
 
-  // Other requests may wait for this load, so none of them can cancel it.
-  const bounds = {
-    limit: maxCountyPlans,
-    timeoutMs: source.searchTimeoutMs,
-    signal: new AbortController().signal,
-  };
+  const bounds = toBounds(source);
   const indexed = await findCountyPlans(search, { org, county, planYear: planYear || undefined }, bounds);
   if (indexed.more) throw tooManyPlans();
 

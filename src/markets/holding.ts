@@ -8,6 +8,11 @@ const lifetimeMs = 600_000;
 const maxWaitingLoads = 256;
 const maxAttempts = 3;
 const entryOverheadBytes = 1_024;
+/** Anybody can ask for counties and years without plans, and every change visits every entry. */
+const maxEmptyEntries = 256;
+
+/** Each lane loads one entry at a time. A state takes a second or so, for which no county waits. */
+export type Lane = 'counties' | 'states';
 
 interface Owner {
   /** Resolves once the tail has delivered all that Redis had when it was called. */
@@ -26,7 +31,7 @@ interface Load {
   isStale: boolean;
 }
 
-/** The entries of one organization. It loads one at a time, so a load never shares a card that another has yet to confirm. */
+/** The entries of one organization. Only one lane shares cards, so no load uses a card that another has yet to confirm. */
 export class Holding {
   readonly cards = new SharedCards();
   readonly #engines: Engines;
@@ -35,8 +40,10 @@ export class Holding {
   /** The least recently used comes first. */
   readonly #kept = new Map<string, Kept>();
   readonly #waiting = new Map<string, Promise<Entry>>();
-  #queue: Promise<unknown> = Promise.resolve();
-  #load: Load | undefined;
+  readonly #queues = new Map<Lane, Promise<unknown>>();
+  readonly #loads = new Set<Load>();
+  /** The sum of the kept entries, because every change of any organization asks for it. */
+  #keptBytes = 0;
   #unindexed = new Sales();
 
   constructor(engines: Engines, org: string | undefined, owner: Owner) {
@@ -50,9 +57,7 @@ export class Holding {
   }
 
   get bytes(): number {
-    let bytes = this.cards.bytes + this.#unindexed.bytes;
-    for (const { entry } of this.#kept.values()) bytes += entryOverheadBytes + entry.bytes;
-    return bytes;
+    return this.cards.bytes + this.#unindexed.bytes + this.#keptBytes;
   }
 
   find(key: string): Entry | undefined {
@@ -64,26 +69,35 @@ export class Holding {
   }
 
   /** Joins the load of this key, or queues one. Throws `Failure`. */
-  load(key: string, create: () => Entry): Promise<Entry> {
+  load(key: string, create: () => Entry, lane: Lane): Promise<Entry> {
     const waiting = this.#waiting.get(key);
     if (waiting !== undefined) return waiting;
     if (this.#waiting.size >= maxWaitingLoads) return Promise.reject(stillLoading());
-    const loading = this.#queue
+    const loading = (this.#queues.get(lane) ?? Promise.resolve())
       .then(() => this.#loadUntilCurrent(key, create))
       .finally(() => {
         this.#waiting.delete(key);
         this.#owner.onLoaded();
       });
     this.#waiting.set(key, loading);
-    this.#queue = loading.catch(() => {});
+    this.#queues.set(
+      lane,
+      loading.catch(() => {}),
+    );
     return loading;
   }
 
   apply(change: Change): void {
     this.#unindexed.delete(change.id);
-    this.#load?.changed.add(change.id);
-    this.#load?.entry.apply(change);
-    for (const { entry } of this.#kept.values()) entry.apply(change);
+    for (const { entry, changed } of this.#loads) {
+      changed.add(change.id);
+      entry.apply(change);
+    }
+    for (const { entry } of this.#kept.values()) {
+      const before = entry.bytes;
+      entry.apply(change);
+      this.#keptBytes += entry.bytes - before;
+    }
   }
 
   /** Drops the least recently used entry, or else what only loads need. Returns whether that has freed anything. */
@@ -103,28 +117,41 @@ export class Holding {
   clear(): void {
     for (const key of this.#kept.keys()) this.#drop(key);
     this.#unindexed = new Sales();
-    if (this.#load !== undefined) this.#load.isStale = true;
+    // A change that threw may have been counted in part.
+    this.#keptBytes = 0;
+    for (const load of this.#loads) load.isStale = true;
+  }
+
+  #keep(key: string, entry: Entry): void {
+    this.#kept.set(key, { entry, loadedMs: performance.now() });
+    this.#keptBytes += entryOverheadBytes + entry.bytes;
+    if (entry.bytes > 0) return;
+    const empty = [...this.#kept].filter(([, kept]) => kept.entry.bytes === 0);
+    for (const [oldKey] of empty.slice(0, -maxEmptyEntries)) this.#drop(oldKey);
   }
 
   #drop(key: string): void {
-    this.#kept.get(key)?.entry.release?.();
+    const entry = this.#kept.get(key)?.entry;
+    if (entry === undefined) return;
+    entry.release?.();
     this.#kept.delete(key);
+    this.#keptBytes -= entryOverheadBytes + entry.bytes;
   }
 
   async #loadUntilCurrent(key: string, create: () => Entry): Promise<Entry> {
     for (let attempt = 0; attempt < maxAttempts; attempt++) {
       const load: Load = { entry: create(), changed: new Set(), isStale: false };
       const { entry, changed } = load;
-      this.#load = load;
+      this.#loads.add(load);
       try {
         await entry.load({ ...this.#engines, org: this.#org, changed, unindexed: this.#unindexed });
         // What was read may be ahead of the tail, which would then take the entry back in time.
         await this.#owner.catchUp();
         if (load.isStale) continue;
-        this.#kept.set(key, { entry, loadedMs: performance.now() });
+        this.#keep(key, entry);
         return entry;
       } finally {
-        this.#load = undefined;
+        this.#loads.delete(load);
         if (!this.#kept.has(key)) entry.release?.();
       }
     }
@@ -133,4 +160,4 @@ export class Holding {
 }
 
 export const stillLoading = (): Failure =>
-  new Failure('unavailable', "This county's plans are still being loaded. Retry.", { retryAfterS: 1 });
+  new Failure('unavailable', 'The plans are still being loaded. Retry.', { retryAfterS: 1 });

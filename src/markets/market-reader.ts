@@ -1,13 +1,15 @@
 import type { Crosswalk } from '../plan/crosswalk.ts';
 import type { Market } from '../plan/market.ts';
 import type { RateCard } from '../plan/rate-card.ts';
+import type { StateMarket } from '../plan/state-market.ts';
 import type { MarketName } from '../store/markets.ts';
 import { CountyCards } from './county-cards.ts';
 import { CountyYears } from './county-years.ts';
 import type { Entry } from './entry.ts';
-import { type Holding, stillLoading } from './holding.ts';
+import { type Holding, type Lane, stillLoading } from './holding.ts';
 import { StateCrosswalk } from './state-crosswalk.ts';
 import { StateDeclaration } from './state-declaration.ts';
+import { StatePlans } from './state-plans.ts';
 
 /** The first load after a large import reads every plan that is not indexed yet. It goes on after this time. */
 const maxLoadWaitMs = 20_000;
@@ -42,6 +44,18 @@ export class MarketReader {
     return declaration.toMarket(county, await this.cards(county, name.planYear));
   }
 
+  /** @param fips the first two digits of the state's counties */
+  async stateMarket(name: MarketName, fips: string, exchange: 'on' | 'any'): Promise<StateMarket> {
+    const { state, planYear } = name;
+    const read = async (variant: '00' | '01') => {
+      const create = () => new StatePlans({ state, fips, planYear, variant });
+      return (await this.#get(`plans ${state} ${planYear} ${variant}`, create, 'states')).list();
+    };
+    const declaration = await this.#declaration(name);
+    const plans = [...(await read('01')), ...(exchange === 'any' ? await read('00') : [])];
+    return { planYear, plans, toMarket: (county, cards) => declaration.toMarket(county, cards) };
+  }
+
   /** Returns the declared counties of a ZIP code. */
   async countiesOf(name: MarketName, zipCode: string): Promise<readonly string[] | undefined> {
     return (await this.#declaration(name)).countiesOf(zipCode);
@@ -59,18 +73,18 @@ export class MarketReader {
     return this.#get(key, () => new StateDeclaration(name));
   }
 
-  async #get<Kind extends Entry>(key: string, create: () => Kind): Promise<Kind> {
+  async #get<Kind extends Entry>(key: string, create: () => Kind, lane: Lane = 'counties'): Promise<Kind> {
     // The first word of a key determines the kind of its entry.
-    return (this.#deps.holding.find(key) ?? (await this.#load(key, create))) as Kind;
+    return (this.#deps.holding.find(key) ?? (await this.#load(key, create, lane))) as Kind;
   }
 
-  async #load(key: string, create: () => Entry): Promise<Entry> {
+  async #load(key: string, create: () => Entry, lane: Lane): Promise<Entry> {
     const { holding, acquireSlot } = this.#deps;
     using _slot = acquireSlot?.();
     const late = Promise.withResolvers<never>();
     const timer = setTimeout(() => late.reject(stillLoading()), maxLoadWaitMs);
     try {
-      return await Promise.race([holding.load(key, create), late.promise]);
+      return await Promise.race([holding.load(key, create, lane), late.promise]);
     } finally {
       clearTimeout(timer);
     }

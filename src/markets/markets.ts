@@ -212,7 +212,7 @@ export class Markets implements Follower {
 }
 
 const notCurrent = (): Failure =>
-  new Failure('unavailable', 'A recent write that the answer must include is not visible yet. Retry.', {
+  new Failure('unavailable', 'A recent write that the response must include is not visible yet. Retry.', {
     retryAfterS: 1,
   });
 

@@ -21,6 +21,10 @@ export function toSale(plan: Plan | undefined): Sale | undefined {
 export const isSoldIn = (sale: Sale | undefined, county: string): sale is Sale =>
   sale?.counties.includes(county) === true;
 
+/** @param fips the first two digits of the state's counties */
+export const isSoldInState = ({ counties }: Sale, fips: string): boolean =>
+  counties.startsWith(fips) || counties.includes(`,${fips}`);
+
 /** Sales by plan id, with an estimate of their memory. */
 export class Sales {
   readonly #sales = new Map<string, Sale | undefined>();

@@ -15,7 +15,7 @@ export class StateCrosswalk implements Entry {
   async load(source: Source): Promise<void> {
     const declared = await readDeclaration(source.store, this.#name, ['crosswalk']);
     this.rows = toCrosswalk(declared.crosswalk);
-    this.bytes = 4 * JSON.stringify(declared).length;
+    this.bytes = this.rows.size === 0 ? 0 : 4 * JSON.stringify(declared).length;
   }
 
   /** No change of a plan affects it. */

@@ -45,7 +45,7 @@ export class StateDeclaration implements Entry {
     this.#groups = benchmarkPlans;
     this.#objectIds = new Set(benchmarkPlans.flatMap(({ objectIds }) => objectIds));
     this.#zipCodes = new Map(zipCodes.map(({ zipCode, counties }) => [zipCode, counties]));
-    this.#declaredBytes = 4 * JSON.stringify(declared).length;
+    this.#declaredBytes = Object.keys(declared).length === 0 ? 0 : 4 * JSON.stringify(declared).length;
 
     const statewide = new Set(benchmarkPlans.flatMap((group) => (group.counties ? [] : group.objectIds)));
     for (const id of statewide) this.#statewide.set(id, undefined);

@@ -50,3 +50,7 @@ export function areNear(one: string, other: string): boolean {
 const statesByFips = new Map([...counties.values()].map(({ county, state }) => [county.slice(0, 2), state]));
 
 export const stateOfCounty = (county: string): string | undefined => statesByFips.get(county.slice(0, 2));
+
+/** Returns the first two digits of a state's counties; undefined if there is no such state. */
+export const fipsOfState = (state: string): string | undefined =>
+  [...statesByFips].find(([, each]) => each === state)?.[0];

@@ -47,7 +47,7 @@ const statusDetails = {
     'The premium tax credit is calculated only for the 50 states and DC, so plans are shown at full price.',
 } as const;
 
-const noBenchmarkDetails: Readonly<Record<NoBenchmark['reason'], string>> = {
+export const noBenchmarkDetails: Readonly<Record<NoBenchmark['reason'], string>> = {
   'undeclared-market': "the stored plans are not known to include all of this state's silver plans",
   'missing-plan': 'a plan that belongs to this market is missing or has no rates',
   'no-silver-plan': 'no silver plan is sold to these people here',

@@ -135,10 +135,12 @@ function mergeTiers(stored: Premium['familyPrices'], stated: RateList, removesMi
 }
 
 /** Returns the counties in which rates apply, wholly or in part. */
-export const listCounties = ({ counties = [], zipCodes = {} }: Places): string[] => [
-  ...counties,
-  ...Object.keys(zipCodes),
-];
+export function listCounties(rates: {
+  readonly counties?: readonly string[] | undefined;
+  readonly zipCodes?: object | undefined;
+}): string[] {
+  return [...(rates.counties ?? []), ...Object.keys(rates.zipCodes ?? {})];
+}
 
 /** Returns the counties in which a plan has rates, each once and in order. */
 export const listSoldCounties = ({ premiums = [] }: Pick<Plan, 'premiums'>): string[] =>

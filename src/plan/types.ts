@@ -34,3 +34,5 @@ export type Renewal = Sparse<Schemas['Renewal']>;
 export type GroupQuote = Sparse<Schemas['GroupQuote']>;
 export type GroupQuoteItem = Sparse<Schemas['GroupQuoteItem']>;
 export type Subsidy = Sparse<Schemas['Subsidy']>;
+export type MarketPositions = Sparse<Schemas['MarketPositions']>;
+export type Position = Sparse<Schemas['AreaPosition']>;

@@ -23,6 +23,7 @@ import { getPlan } from './get-plan.ts';
 import { getLiveness, getMetrics, getReadiness } from './health.ts';
 import { importPlans } from './import-plans.ts';
 import { listPlans } from './list-plans.ts';
+import { listPositions } from './list-positions.ts';
 import { declareMarket, getMarket } from './markets.ts';
 import { patchPlan } from './patch-plan.ts';
 import { getRebuild, startRebuild } from './rebuilds.ts';
@@ -51,6 +52,7 @@ export const handlers: Handlers<Context> = {
   getObject,
   getIndexing,
   listPlans,
+  listPositions,
   createQuote,
   createGroupQuote,
   getMarket,

@@ -57,6 +57,9 @@ interface Routes {
         readonly ':planYear': {
           readonly get: Route<'getMarket'>;
           readonly patch: Route<'declareMarket'>;
+          readonly positions: {
+            readonly get: Route<'listPositions'>;
+          };
         };
       };
     };

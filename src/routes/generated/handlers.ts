@@ -223,6 +223,17 @@ export interface Requests {
     /** Aborted when the client disconnects before the response is complete. */
     readonly signal: ClientSignal;
   };
+  listPositions: {
+    readonly params: { readonly state: operations['listPositions']['parameters']['path']['state']; readonly planYear: operations['listPositions']['parameters']['path']['planYear']; };
+    readonly query: { readonly age: NonNullable<NonNullable<operations['listPositions']['parameters']['query']>['age']>; readonly market: NonNullable<NonNullable<operations['listPositions']['parameters']['query']>['market']>; readonly quarter?: NonNullable<NonNullable<operations['listPositions']['parameters']['query']>['quarter']>; readonly exchange: NonNullable<NonNullable<operations['listPositions']['parameters']['query']>['exchange']>; readonly metalLevel?: NonNullable<NonNullable<operations['listPositions']['parameters']['query']>['metalLevel']>; readonly county?: NonNullable<NonNullable<operations['listPositions']['parameters']['query']>['county']>; readonly org?: NonNullable<NonNullable<operations['listPositions']['parameters']['query']>['org']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listPositions']['parameters']['header']>['Change-Token']>; };
+    readonly body: undefined;
+    readonly principal: Principal;
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
   changes: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly since?: NonNullable<NonNullable<operations['changes']['parameters']['query']>['since']>; readonly limit: NonNullable<NonNullable<operations['changes']['parameters']['query']>['limit']>; };
@@ -617,6 +628,15 @@ export interface Answers {
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['declareMarket']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['declareMarket']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['declareMarket']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable' | 'outcome-unknown', Only<{ readonly 'retry-after': operations['declareMarket']['responses'][503]['headers']['Retry-After'] }>>;
+  listPositions: 
+    | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['listPositions']['responses'][200]['content']['application/json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['listPositions']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['listPositions']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['listPositions']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['listPositions']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['listPositions']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['listPositions']['responses'][503]['headers']['Retry-After'] }>>;
   changes: 
     | { readonly status: 200; readonly headers: Only<{ readonly 'cache-control': operations['changes']['responses'][200]['headers']['Cache-Control']; readonly link?: NonNullable<operations['changes']['responses'][200]['headers']['Link']>; readonly 'change-token'?: NonNullable<operations['changes']['responses'][200]['headers']['Change-Token']> }>; readonly type: 'application/json'; readonly body: Body<operations['changes']['responses'][200]['content']['application/json']> }
     | { readonly status: 200; readonly headers: Only<{ readonly 'cache-control': operations['changes']['responses'][200]['headers']['Cache-Control']; readonly link?: NonNullable<operations['changes']['responses'][200]['headers']['Link']>; readonly 'change-token'?: NonNullable<operations['changes']['responses'][200]['headers']['Change-Token']> }>; readonly type: 'text/event-stream'; readonly body: Stream }

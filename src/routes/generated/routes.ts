@@ -357,6 +357,27 @@ export function createRoutes<Context>(
         accepts: { 'accept-patch': 'application/json' },
       },
     })
+    .get('/v1/markets/:state/:planYear/positions', answer('listPositions'), {
+      operation: { id: 'listPositions', path: '/v1/markets/{state}/{planYear}/positions', answers: answers.listPositions },
+      scopes: ['plans:read'],
+      produces: ['application/json'],
+      parameters: [
+        { in: 'path', name: 'state', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkState },
+        { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
+        { in: 'query', name: 'age', required: false, scalar: 'integer', list: false, fallback: 40, check: checks.checkListPositionsQueryAge },
+        { in: 'query', name: 'market', required: false, scalar: 'string', list: false, fallback: 'individual', check: checks.checkListPositionsQueryMarket },
+        { in: 'query', name: 'quarter', required: false, scalar: 'integer', list: false, fallback: undefined, check: checks.checkListPositionsQueryQuarter },
+        { in: 'query', name: 'exchange', required: false, scalar: 'string', list: false, fallback: 'on', check: checks.checkListPositionsQueryExchange },
+        { in: 'query', name: 'metalLevel', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkWords },
+        { in: 'query', name: 'county', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkCounty },
+        { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+        { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+      ],
+    })
+    .all('/v1/markets/:state/:planYear/positions', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/markets/{state}/{planYear}/positions', allow: 'GET, HEAD, OPTIONS', accepts: {} },
+    })
     .get('/v1/changes', answer('changes'), {
       operation: { id: 'changes', path: '/v1/changes', answers: answers.changes },
       scopes: ['plans:read'],

@@ -352,6 +352,26 @@ export interface paths {
         patch: operations["declareMarket"];
         trace?: never;
     };
+    "/v1/markets/{state}/{planYear}/positions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Rank a state's plans in each rating area
+         * @description Returns each medical plan that one person without tobacco use can buy, with its monthly premium in each rating area, its rank in its metal level, its distance from the lowest plan and from the benchmark, and its change since last year. A plan is ranked against all plans that are sold anywhere in the rating area; add `county` to rank it against those of one county.
+         */
+        get: operations["listPositions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/changes": {
         parameters: {
             query?: never;
@@ -1340,6 +1360,110 @@ export interface components {
                 zipCodes?: string[];
             }[];
         };
+        MarketPositions: {
+            /** @example TX */
+            state: string;
+            /** Format: int32 */
+            planYear: number;
+            /** @enum {string} */
+            market: "individual" | "small-group";
+            /** Format: int32 */
+            quarter?: number;
+            /** Format: int32 */
+            age: number;
+            ratingAreas: {
+                /**
+                 * Format: int32
+                 * @description Where plans name different areas for a place, the one that most name.
+                 */
+                ratingArea: number;
+                /** @description Those in which stored plans are sold. */
+                counties: components["schemas"]["County"][];
+                /** @description A benchmark belongs to a county or ZIP code, so an area can have several. Empty for small groups. */
+                benchmarks: {
+                    /** @description A county whose benchmark differs by ZIP code is listed with each one. */
+                    counties: components["schemas"]["County"][];
+                    /** @description For essential health benefits only, as in a quote. */
+                    premium?: components["schemas"]["Dollars"];
+                    /** @description Why there is no `premium`. */
+                    reason?: components["schemas"]["NoBenchmarkReason"];
+                    /** @description The benchmark plan, or the plan that is the reason. */
+                    objectId?: string;
+                }[];
+            }[];
+            /** @description What is missing or assumed. Show these with the ranks. */
+            assumptions: components["schemas"]["Note"][];
+            /** @description Each plan once, by `objectId`. */
+            items: {
+                objectId: string;
+                planName?: string;
+                issuer?: string;
+                metalLevel?: string;
+                planType?: string;
+                /** @description `00` if the plan is sold only off-exchange. */
+                variant?: string;
+                /** @description One for each rating area, or for each premium if the plan has several in one area. Empty if it has no rates for any county. */
+                positions: components["schemas"]["AreaPosition"][];
+            }[];
+        };
+        /** @description A plan in one rating area. Amounts are dollars a month. */
+        AreaPosition: {
+            /** Format: int32 */
+            ratingArea: number;
+            /**
+             * Format: int32
+             * @description The number of the area's counties in all or part of which the plan is sold.
+             */
+            countyCount: number;
+            /** @description Whether it is sold wherever in the area any stored plan is. */
+            isWholeArea: boolean;
+            premium?: components["schemas"]["Dollars"];
+            /**
+             * @description Why there is no premium, and so no comparison.
+             * @enum {string}
+             */
+            noPremium?: "needs-zip-code" | "unknown-rate" | "no-family-tier" | "missing-variant";
+            /**
+             * Format: int32
+             * @description 1 is the lowest premium of the metal level. Ties share a rank: 1, 2, 2, 4. Absent without a metal level.
+             */
+            rank?: number;
+            /**
+             * Format: int32
+             * @description The number of plans that are ranked together.
+             */
+            rankedCount?: number;
+            /**
+             * Format: int32
+             * @description The number of other plans of the metal level in the area whose premium is unknown.
+             */
+            unpricedCount?: number;
+            aboveLowest?: components["schemas"]["Dollars"];
+            /** @description The premium minus the benchmark, wherever in the area the plan is sold. A benchmark counts only essential health benefits, so even its own plan can be above it. */
+            aboveBenchmark?: {
+                /** Format: double */
+                min: number;
+                /** Format: double */
+                max: number;
+            };
+            /** @description Why one of those places has no benchmark. */
+            noBenchmark?: components["schemas"]["NoBenchmarkReason"];
+            /** @description Last year's plan in the same places, according to the stored crosswalk or else the same id. If several plans were merged into this one, only the one with the same id is listed; if none has it, all are. Empty if none is stored. */
+            previous?: {
+                objectId: string;
+                /** @description Absent if it is unknown. */
+                premium?: components["schemas"]["Dollars"];
+                /** Format: double */
+                change?: number;
+                /**
+                 * Format: double
+                 * @example 8.25
+                 */
+                changePercent?: number;
+            }[];
+        };
+        /** @enum {string} */
+        NoBenchmarkReason: "undeclared-market" | "missing-plan" | "no-silver-plan" | "no-dental-plan" | "needs-zip-code" | "unknown-rate" | "unknown-ehb-share" | "unknown-child-dental";
         /** @description A household and where it lives. Send `county`, `zipCode` or both. */
         QuoteRequest: {
             /** @description Defaults to the year of `effectiveDate`, or the year after that of `currentPlan`, or else the newest year in which the county has this kind of plan. Real plans outrank fictional ones. */
@@ -1575,11 +1699,8 @@ export interface components {
              * @enum {string}
              */
             status: "estimated" | "income-too-low" | "income-too-high" | "other-program" | "unknown-year" | "unknown-state" | "no-benchmark";
-            /**
-             * @description Why the status is `no-benchmark`.
-             * @enum {string}
-             */
-            reason?: "undeclared-market" | "missing-plan" | "no-silver-plan" | "no-dental-plan" | "needs-zip-code" | "unknown-rate" | "unknown-ehb-share" | "unknown-child-dental";
+            /** @description Why the status is `no-benchmark`. */
+            reason?: components["schemas"]["NoBenchmarkReason"];
             /** @description The result, worded for the shopper. */
             detail: string;
             /** @description The monthly credit. Absent if it is unknown. */
@@ -4821,6 +4942,65 @@ export interface operations {
             429: components["responses"]["TooManyRequests"];
             431: components["responses"]["HeadTooLarge"];
             503: components["responses"]["UnavailableOrUnknown"];
+        };
+    };
+    listPositions: {
+        parameters: {
+            query?: {
+                /** @description The person's age, in both years. Catastrophic plans appear only below 30. */
+                age?: number;
+                /** @description The small-group market requires `quarter`. */
+                market?: "individual" | "small-group";
+                /** @description Only for the small-group market. The rates of the quarter's first day apply, in both years. */
+                quarter?: number;
+                /** @description With `any`, plans that are sold only off-exchange are ranked, too. */
+                exchange?: "on" | "any";
+                /**
+                 * @description Only plans of this metal level. Bronze includes Expanded Bronze.
+                 * @example Silver
+                 */
+                metalLevel?: components["schemas"]["Words"];
+                /** @description Only this county of the state. */
+                county?: components["schemas"]["County"];
+                /** @description The organization, if it is not that of the token. */
+                org?: components["schemas"]["Org"];
+            };
+            header?: {
+                /**
+                 * @description The `Change-Token` of an earlier write. The response then includes that write, or is 503 if that takes too long.
+                 * @example 1511222400000000
+                 */
+                "Change-Token"?: components["parameters"]["ChangeToken"];
+            };
+            path: {
+                /** @description The state's postal code. */
+                state: components["schemas"]["State"];
+                /**
+                 * @description The plan year.
+                 * @example 2027
+                 */
+                planYear: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The positions. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MarketPositions"];
+                };
+            };
+            400: components["responses"]["Malformed"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["Unavailable"];
         };
     };
     changes: {

@@ -402,11 +402,11 @@ function withArticle(type) {
 function counted(limit, unit) {
   return `${limit} ${unit}${limit === 1 ? "" : "s"}`;
 }
-var checkAge = validate1012;
-function validate1012(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAge = validate1021;
+function validate1021(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1012.evaluated;
+  const evaluated0 = validate1021.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -433,15 +433,15 @@ function validate1012(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1012.errors = vErrors;
+  validate1021.errors = vErrors;
   return errors === 0;
 }
-validate1012.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkAmount = validate1045;
-function validate1045(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1021.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkAmount = validate1058;
+function validate1058(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1045.evaluated;
+  const evaluated0 = validate1058.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -467,15 +467,15 @@ function validate1045(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1045.errors = vErrors;
+  validate1058.errors = vErrors;
   return errors === 0;
 }
-validate1045.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkCacheControl = validate1013;
-function validate1013(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1058.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkCacheControl = validate1022;
+function validate1022(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1013.evaluated;
+  const evaluated0 = validate1022.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -500,16 +500,16 @@ function validate1013(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1013.errors = vErrors;
+  validate1022.errors = vErrors;
   return errors === 0;
 }
-validate1013.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkCacheStatus = validate1014;
-var pattern270 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
-function validate1014(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1022.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkCacheStatus = validate1023;
+var pattern272 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
+function validate1023(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1014.evaluated;
+  const evaluated0 = validate1023.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -517,7 +517,7 @@ function validate1014(data, { instancePath = "", parentData, parentDataProperty,
     evaluated0.items = undefined;
   }
   if (typeof data === "string") {
-    if (!pattern270.test(data)) {
+    if (!pattern272.test(data)) {
       const err0 = { instancePath, schemaPath: "#/pattern", keyword: "pattern", params: { pattern: "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" }, message: 'must match pattern "' + "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" + '"' };
       if (vErrors === null) {
         vErrors = [err0];
@@ -535,13 +535,13 @@ function validate1014(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1014.errors = vErrors;
+  validate1023.errors = vErrors;
   return errors === 0;
 }
-validate1014.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkChanges = validate1046;
+validate1023.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkChanges = validate1059;
 var func3 = Object.prototype.hasOwnProperty;
-var schema604 = { type: "object", additionalProperties: false, required: ["position", "revision", "operation", "objectId", "at", "plan"], properties: { position: { $ref: "#/$defs/Position" }, revision: { $ref: "#/$defs/RevisionNumber" }, operation: { type: "string", enum: ["create", "replace", "patch", "delete", "touch"] }, objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, actor: { type: "string" }, statedByClient: { $ref: "#/$defs/StatedByClient" }, at: { type: "string", format: "date-time" }, etag: { $ref: "#/$defs/EntityTag" }, plan: { anyOf: [{ $ref: "#/$defs/Plan" }, { type: "null" }] } } };
+var schema626 = { type: "object", additionalProperties: false, required: ["position", "revision", "operation", "objectId", "at", "plan"], properties: { position: { $ref: "#/$defs/Position" }, revision: { $ref: "#/$defs/RevisionNumber" }, operation: { type: "string", enum: ["create", "replace", "patch", "delete", "touch"] }, objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, actor: { type: "string" }, statedByClient: { $ref: "#/$defs/StatedByClient" }, at: { type: "string", format: "date-time" }, etag: { $ref: "#/$defs/EntityTag" }, plan: { anyOf: [{ $ref: "#/$defs/Plan" }, { type: "null" }] } } };
 var func0 = require_ucs2length().default;
 var func91 = chooseBranch;
 var pattern1 = new RegExp("^[A-Za-z0-9._~-]{1,2048}$", "u");
@@ -4806,10 +4806,10 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
   return errors === 0;
 }
 validate77.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate279(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate288(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate279.evaluated;
+  const evaluated0 = validate288.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -4872,7 +4872,7 @@ function validate279(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema604.properties, key0)) {
+      if (!func3.call(schema626.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["position", "revision", "operation", "objectId", "_org", "actor", "statedByClient", "at", "etag", "plan"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -4948,7 +4948,7 @@ function validate279(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data2 === "create" || data2 === "replace" || data2 === "patch" || data2 === "delete" || data2 === "touch")) {
-        const err13 = { instancePath: instancePath + "/operation", schemaPath: "#/properties/operation/enum", keyword: "enum", params: { allowedValues: schema604.properties.operation.enum }, message: "must be equal to one of the allowed values" };
+        const err13 = { instancePath: instancePath + "/operation", schemaPath: "#/properties/operation/enum", keyword: "enum", params: { allowedValues: schema626.properties.operation.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -5206,14 +5206,14 @@ function validate279(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate279.errors = vErrors;
+  validate288.errors = vErrors;
   return errors === 0;
 }
-validate279.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1047(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate288.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1060(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1047.evaluated;
+  const evaluated0 = validate1060.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5271,8 +5271,8 @@ function validate1047(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate279(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate279.errors : append(vErrors, validate279.errors);
+            if (!validate288(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate288.errors : append(vErrors, validate288.errors);
               errors = vErrors.length;
             }
           }
@@ -5318,33 +5318,33 @@ function validate1047(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1047.errors = vErrors;
+  validate1060.errors = vErrors;
   return errors === 0;
 }
-validate1047.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1046(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1060.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1059(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1046.evaluated;
+  const evaluated0 = validate1059.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1047(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1047.errors : append(vErrors, validate1047.errors);
+  if (!validate1060(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1060.errors : append(vErrors, validate1060.errors);
     errors = vErrors.length;
   }
-  validate1046.errors = vErrors;
+  validate1059.errors = vErrors;
   return errors === 0;
 }
-validate1046.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkChangesLimit = validate1015;
-function validate1015(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1059.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkChangesLimit = validate1024;
+function validate1024(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1015.evaluated;
+  const evaluated0 = validate1024.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5380,15 +5380,15 @@ function validate1015(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1015.errors = vErrors;
+  validate1024.errors = vErrors;
   return errors === 0;
 }
-validate1015.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkCounty = validate1050;
-function validate1050(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1024.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkCounty = validate1063;
+function validate1063(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1050.evaluated;
+  const evaluated0 = validate1063.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5432,15 +5432,15 @@ function validate1050(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1050.errors = vErrors;
+  validate1063.errors = vErrors;
   return errors === 0;
 }
-validate1050.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkCreatePlanQueryIsDryRun = validate1016;
-function validate1016(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1063.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkCreatePlanQueryIsDryRun = validate1025;
+function validate1025(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1016.evaluated;
+  const evaluated0 = validate1025.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5456,15 +5456,15 @@ function validate1016(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1016.errors = vErrors;
+  validate1025.errors = vErrors;
   return errors === 0;
 }
-validate1016.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkCreateQuote200CacheControl = validate1017;
-function validate1017(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1025.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkCreateQuote200CacheControl = validate1026;
+function validate1026(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1017.evaluated;
+  const evaluated0 = validate1026.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5489,15 +5489,15 @@ function validate1017(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1017.errors = vErrors;
+  validate1026.errors = vErrors;
   return errors === 0;
 }
-validate1017.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkDay = validate1051;
-function validate1051(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1026.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkDay = validate1064;
+function validate1064(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1051.evaluated;
+  const evaluated0 = validate1064.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5523,19 +5523,19 @@ function validate1051(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1051.errors = vErrors;
+  validate1064.errors = vErrors;
   return errors === 0;
 }
-validate1051.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkDeadLetter = validate1052;
-var schema585 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, message: { $ref: "#/$defs/DeadMessage" } } };
-var schema569 = { type: "string", enum: ["search", "history"] };
-var schema590 = { type: "object", additionalProperties: false, required: ["headers", "encoding", "content"], properties: { messageId: { type: "string" }, contentType: { type: "string" }, headers: { type: "object", additionalProperties: true }, encoding: { type: "string", enum: ["utf-8", "base64"] }, content: { type: "string" } } };
+validate1064.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkDeadLetter = validate1065;
+var schema607 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, message: { $ref: "#/$defs/DeadMessage" } } };
+var schema591 = { type: "string", enum: ["search", "history"] };
+var schema612 = { type: "object", additionalProperties: false, required: ["headers", "encoding", "content"], properties: { messageId: { type: "string" }, contentType: { type: "string" }, headers: { type: "object", additionalProperties: true }, encoding: { type: "string", enum: ["utf-8", "base64"] }, content: { type: "string" } } };
 var pattern100 = new RegExp("^[0-9a-f]{32}$", "u");
-function validate1053(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1066(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1053.evaluated;
+  const evaluated0 = validate1066.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -5625,7 +5625,7 @@ function validate1053(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema585.properties, key0)) {
+      if (!func3.call(schema607.properties, key0)) {
         const err9 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision", "message"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err9];
@@ -5669,7 +5669,7 @@ function validate1053(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err13 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema569.enum }, message: "must be equal to one of the allowed values" };
+        const err13 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema591.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -5790,7 +5790,7 @@ function validate1053(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err24 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema585.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err24 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema607.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err24];
         } else {
@@ -5958,7 +5958,7 @@ function validate1053(data, { instancePath = "", parentData, parentDataProperty,
             errors++;
           }
           if (!(data14 === "utf-8" || data14 === "base64")) {
-            const err40 = { instancePath: instancePath + "/message/encoding", schemaPath: "#/$defs/DeadMessage/properties/encoding/enum", keyword: "enum", params: { allowedValues: schema590.properties.encoding.enum }, message: "must be equal to one of the allowed values" };
+            const err40 = { instancePath: instancePath + "/message/encoding", schemaPath: "#/$defs/DeadMessage/properties/encoding/enum", keyword: "enum", params: { allowedValues: schema612.properties.encoding.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err40];
             } else {
@@ -5997,33 +5997,33 @@ function validate1053(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1053.errors = vErrors;
+  validate1066.errors = vErrors;
   return errors === 0;
 }
-validate1053.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1052(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1066.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1065(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1052.evaluated;
+  const evaluated0 = validate1065.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1053(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1053.errors : append(vErrors, validate1053.errors);
+  if (!validate1066(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1066.errors : append(vErrors, validate1066.errors);
     errors = vErrors.length;
   }
-  validate1052.errors = vErrors;
+  validate1065.errors = vErrors;
   return errors === 0;
 }
-validate1052.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkDeadLetterId = validate1055;
-function validate1055(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1065.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkDeadLetterId = validate1068;
+function validate1068(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1055.evaluated;
+  const evaluated0 = validate1068.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -6049,16 +6049,16 @@ function validate1055(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1055.errors = vErrors;
+  validate1068.errors = vErrors;
   return errors === 0;
 }
-validate1055.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkDeadLetterPage = validate1056;
-var schema572 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" } } };
-function validate258(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1068.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkDeadLetterPage = validate1069;
+var schema594 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" } } };
+function validate267(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate258.evaluated;
+  const evaluated0 = validate267.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -6139,7 +6139,7 @@ function validate258(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema572.properties, key0)) {
+      if (!func3.call(schema594.properties, key0)) {
         const err8 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err8];
@@ -6183,7 +6183,7 @@ function validate258(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema569.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema591.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -6304,7 +6304,7 @@ function validate258(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema572.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema594.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err23];
         } else {
@@ -6394,14 +6394,14 @@ function validate258(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate258.errors = vErrors;
+  validate267.errors = vErrors;
   return errors === 0;
 }
-validate258.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1057(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate267.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1070(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1057.evaluated;
+  const evaluated0 = validate1070.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -6459,8 +6459,8 @@ function validate1057(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate258(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate258.errors : append(vErrors, validate258.errors);
+            if (!validate267(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate267.errors : append(vErrors, validate267.errors);
               errors = vErrors.length;
             }
           }
@@ -6517,33 +6517,33 @@ function validate1057(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1057.errors = vErrors;
+  validate1070.errors = vErrors;
   return errors === 0;
 }
-validate1057.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1056(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1070.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1069(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1056.evaluated;
+  const evaluated0 = validate1069.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1057(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1057.errors : append(vErrors, validate1057.errors);
+  if (!validate1070(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1070.errors : append(vErrors, validate1070.errors);
     errors = vErrors.length;
   }
-  validate1056.errors = vErrors;
+  validate1069.errors = vErrors;
   return errors === 0;
 }
-validate1056.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkDeadLetterSummary = validate1060;
-function validate1061(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1069.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkDeadLetterSummary = validate1073;
+function validate1074(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1061.evaluated;
+  const evaluated0 = validate1074.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -6624,7 +6624,7 @@ function validate1061(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema572.properties, key0)) {
+      if (!func3.call(schema594.properties, key0)) {
         const err8 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err8];
@@ -6668,7 +6668,7 @@ function validate1061(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema569.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema591.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -6789,7 +6789,7 @@ function validate1061(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema572.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema594.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err23];
         } else {
@@ -6879,33 +6879,33 @@ function validate1061(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1061.errors = vErrors;
+  validate1074.errors = vErrors;
   return errors === 0;
 }
-validate1061.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1060(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1074.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1073(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1060.evaluated;
+  const evaluated0 = validate1073.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1061(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1061.errors : append(vErrors, validate1061.errors);
+  if (!validate1074(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1074.errors : append(vErrors, validate1074.errors);
     errors = vErrors.length;
   }
-  validate1060.errors = vErrors;
+  validate1073.errors = vErrors;
   return errors === 0;
 }
-validate1060.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkDifference = validate1063;
-function validate233(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1073.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkDifference = validate1076;
+function validate242(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate233.evaluated;
+  const evaluated0 = validate242.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7023,14 +7023,14 @@ function validate233(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate233.errors = vErrors;
+  validate242.errors = vErrors;
   return errors === 0;
 }
-validate233.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1064(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate242.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1077(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1064.evaluated;
+  const evaluated0 = validate1077.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7086,14 +7086,14 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.from !== undefined && func3.call(data, "from")) {
-      if (!validate233(data.from, { instancePath: instancePath + "/from", parentData: data, parentDataProperty: "from", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate233.errors : append(vErrors, validate233.errors);
+      if (!validate242(data.from, { instancePath: instancePath + "/from", parentData: data, parentDataProperty: "from", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate242.errors : append(vErrors, validate242.errors);
         errors = vErrors.length;
       }
     }
     if (data.to !== undefined && func3.call(data, "to")) {
-      if (!validate233(data.to, { instancePath: instancePath + "/to", parentData: data, parentDataProperty: "to", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate233.errors : append(vErrors, validate233.errors);
+      if (!validate242(data.to, { instancePath: instancePath + "/to", parentData: data, parentDataProperty: "to", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate242.errors : append(vErrors, validate242.errors);
         errors = vErrors.length;
       }
     }
@@ -7223,33 +7223,33 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1064.errors = vErrors;
+  validate1077.errors = vErrors;
   return errors === 0;
 }
-validate1064.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1063(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1077.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1076(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1063.evaluated;
+  const evaluated0 = validate1076.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1064(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1064.errors : append(vErrors, validate1064.errors);
+  if (!validate1077(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1077.errors : append(vErrors, validate1077.errors);
     errors = vErrors.length;
   }
-  validate1063.errors = vErrors;
+  validate1076.errors = vErrors;
   return errors === 0;
 }
-validate1063.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkEntityTag = validate1068;
-function validate1068(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1076.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkEntityTag = validate1081;
+function validate1081(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1068.evaluated;
+  const evaluated0 = validate1081.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7275,16 +7275,16 @@ function validate1068(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1068.errors = vErrors;
+  validate1081.errors = vErrors;
   return errors === 0;
 }
-validate1068.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkEntityTags = validate1069;
+validate1081.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkEntityTags = validate1082;
 var pattern4 = new RegExp('^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$', "u");
-function validate1069(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1082(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1069.evaluated;
+  const evaluated0 = validate1082.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7319,15 +7319,15 @@ function validate1069(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1069.errors = vErrors;
+  validate1082.errors = vErrors;
   return errors === 0;
 }
-validate1069.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkFindPlacesQueryLimit = validate1018;
-function validate1018(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1082.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkFindPlacesQueryLimit = validate1027;
+function validate1027(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1018.evaluated;
+  const evaluated0 = validate1027.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7363,15 +7363,15 @@ function validate1018(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1018.errors = vErrors;
+  validate1027.errors = vErrors;
   return errors === 0;
 }
-validate1018.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkGetMarketPathPlanYear = validate1019;
-function validate1019(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1027.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkGetMarketPathPlanYear = validate1028;
+function validate1028(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1019.evaluated;
+  const evaluated0 = validate1028.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7407,15 +7407,15 @@ function validate1019(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1019.errors = vErrors;
+  validate1028.errors = vErrors;
   return errors === 0;
 }
-validate1019.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkGetPlanQueryAsOf = validate1020;
-function validate1020(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1028.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkGetPlanQueryAsOf = validate1029;
+function validate1029(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1020.evaluated;
+  const evaluated0 = validate1029.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7441,18 +7441,18 @@ function validate1020(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1020.errors = vErrors;
+  validate1029.errors = vErrors;
   return errors === 0;
 }
-validate1020.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkGroupQuote = validate1070;
-var schema411 = { type: "object", additionalProperties: false, required: ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", format: "int32" }, employees: { type: "array", items: { type: "object", additionalProperties: false, properties: { error: { $ref: "#/$defs/Note" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, lowestSilver: { $ref: "#/$defs/Dollars" }, plan: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" } } }, allowance: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" }, affordableCost: { $ref: "#/$defs/Dollars" }, isAffordable: { type: "boolean" }, minimumAllowance: { $ref: "#/$defs/Dollars" } } } }, failedTotal: { type: "integer", format: "int32" }, affordableTotal: { type: "integer", format: "int32" }, minimumAllowance: { $ref: "#/$defs/Dollars" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/GroupQuoteItem" } }, total: { type: "integer", format: "int32" }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, leftOutTotal: { type: "integer", format: "int32" }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
+validate1029.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkGroupQuote = validate1083;
+var schema433 = { type: "object", additionalProperties: false, required: ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", format: "int32" }, employees: { type: "array", items: { type: "object", additionalProperties: false, properties: { error: { $ref: "#/$defs/Note" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, lowestSilver: { $ref: "#/$defs/Dollars" }, plan: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" } } }, allowance: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" }, affordableCost: { $ref: "#/$defs/Dollars" }, isAffordable: { type: "boolean" }, minimumAllowance: { $ref: "#/$defs/Dollars" } } } }, failedTotal: { type: "integer", format: "int32" }, affordableTotal: { type: "integer", format: "int32" }, minimumAllowance: { $ref: "#/$defs/Dollars" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/GroupQuoteItem" } }, total: { type: "integer", format: "int32" }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, leftOutTotal: { type: "integer", format: "int32" }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
 var formats24 = require_formats().fullFormats.int32;
-var schema421 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "employerCost", "employeeCost"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, employerCost: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, familyDeductible: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, familyOutOfPocketLimit: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, shares: { type: "array", items: { type: "object", additionalProperties: false, required: ["employee", "premium", "employerCost", "employeeCost"], properties: { employee: { type: "integer", format: "int32" }, premium: { $ref: "#/$defs/Dollars" }, employerCost: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" } } } } } };
-function validate192(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema443 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "employerCost", "employeeCost"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, employerCost: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, familyDeductible: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, familyOutOfPocketLimit: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, shares: { type: "array", items: { type: "object", additionalProperties: false, required: ["employee", "premium", "employerCost", "employeeCost"], properties: { employee: { type: "integer", format: "int32" }, premium: { $ref: "#/$defs/Dollars" }, employerCost: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" } } } } } };
+function validate201(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate192.evaluated;
+  const evaluated0 = validate201.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -7506,7 +7506,7 @@ function validate192(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema421.properties, key0)) {
+      if (!func3.call(schema443.properties, key0)) {
         const err5 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "planName", "issuer", "metalLevel", "planType", "premium", "employerCost", "employeeCost", "deductible", "familyDeductible", "drugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "isHsaEligible", "documents", "shares"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err5];
@@ -8033,14 +8033,14 @@ function validate192(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate192.errors = vErrors;
+  validate201.errors = vErrors;
   return errors === 0;
 }
-validate192.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1071(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate201.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1084(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1071.evaluated;
+  const evaluated0 = validate1084.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -8103,7 +8103,7 @@ function validate1071(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema411.properties, key0)) {
+      if (!func3.call(schema433.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["kind", "planYear", "employees", "failedTotal", "affordableTotal", "minimumAllowance", "county", "countyName", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -8125,7 +8125,7 @@ function validate1071(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data0 === "small-group" || data0 === "ichra")) {
-        const err8 = { instancePath: instancePath + "/kind", schemaPath: "#/properties/kind/enum", keyword: "enum", params: { allowedValues: schema411.properties.kind.enum }, message: "must be equal to one of the allowed values" };
+        const err8 = { instancePath: instancePath + "/kind", schemaPath: "#/properties/kind/enum", keyword: "enum", params: { allowedValues: schema433.properties.kind.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err8];
         } else {
@@ -8165,7 +8165,7 @@ function validate1071(data, { instancePath = "", parentData, parentDataProperty,
           let data3 = data2[i0];
           if (data3 && typeof data3 == "object" && !Array.isArray(data3)) {
             for (const key1 of Object.keys(data3)) {
-              if (!func3.call(schema411.properties.employees.items.properties, key1)) {
+              if (!func3.call(schema433.properties.employees.items.properties, key1)) {
                 const err11 = { instancePath: instancePath + "/employees/" + i0, schemaPath: "#/properties/employees/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["error", "county", "countyName", "lowestSilver", "plan", "allowance", "employeeCost", "affordableCost", "isAffordable", "minimumAllowance"] }, message: "must NOT have additional properties" };
                 if (vErrors === null) {
                   vErrors = [err11];
@@ -8621,8 +8621,8 @@ function validate1071(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data24)) {
         const len1 = data24.length;
         for (let i1 = 0;i1 < len1; i1++) {
-          if (!validate192(data24[i1], { instancePath: instancePath + "/items/" + i1, parentData: data24, parentDataProperty: i1, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate192.errors : append(vErrors, validate192.errors);
+          if (!validate201(data24[i1], { instancePath: instancePath + "/items/" + i1, parentData: data24, parentDataProperty: i1, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate201.errors : append(vErrors, validate201.errors);
             errors = vErrors.length;
           }
         }
@@ -8765,7 +8765,7 @@ function validate1071(data, { instancePath = "", parentData, parentDataProperty,
                   errors++;
                 }
                 if (!(data32 === "needs-zip-code" || data32 === "unknown-rate" || data32 === "no-family-tier" || data32 === "missing-variant" || data32 === "not-for-everyone")) {
-                  const err64 = { instancePath: instancePath + "/leftOut/" + i2 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/enum", keyword: "enum", params: { allowedValues: schema411.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" };
+                  const err64 = { instancePath: instancePath + "/leftOut/" + i2 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/enum", keyword: "enum", params: { allowedValues: schema433.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" };
                   if (vErrors === null) {
                     vErrors = [err64];
                   } else {
@@ -8938,35 +8938,35 @@ function validate1071(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1071.errors = vErrors;
+  validate1084.errors = vErrors;
   return errors === 0;
 }
-validate1071.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1070(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1084.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1083(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1070.evaluated;
+  const evaluated0 = validate1083.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1071(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1071.errors : append(vErrors, validate1071.errors);
+  if (!validate1084(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1084.errors : append(vErrors, validate1084.errors);
     errors = vErrors.length;
   }
-  validate1070.errors = vErrors;
+  validate1083.errors = vErrors;
   return errors === 0;
 }
-validate1070.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkGroupQuoteRequest = validate1074;
-var schema397 = { type: "object", additionalProperties: false, required: ["kind", "employees"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, effectiveDate: { $ref: "#/$defs/Day" }, org: { $ref: "#/$defs/Org" }, employees: { type: "array", minItems: 1, maxItems: 5000, if: { minItems: 5001 }, else: { items: { $ref: "#/$defs/GroupEmployee" } } }, county: { $ref: "#/$defs/County" }, zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, contribution: { type: "object", additionalProperties: false, properties: { employee: { $ref: "#/$defs/Contribution" }, dependents: { $ref: "#/$defs/Contribution" } } }, exchange: { type: "string", enum: ["on", "off", "any"] }, filter: { $ref: "#/$defs/QuoteFilter" }, offset: { type: "integer", minimum: 0, maximum: 1e5 }, limit: { type: "integer", minimum: 0, maximum: 1000 }, include: { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["shares"] } } }, allowance: { $ref: "#/$defs/MonthlyPrice" } } };
-var schema400 = { type: "object", additionalProperties: false, properties: { people: { type: "array", maxItems: 50, if: { minItems: 51 }, else: { items: { type: "object", additionalProperties: false, properties: { age: { type: "number" }, usesTobacco: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] } } } } }, county: { type: "string", maxLength: 64 }, zipCode: { type: "string", maxLength: 64 }, income: { type: "number" }, allowance: { type: "number" } } };
-function validate181(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1083.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkGroupQuoteRequest = validate1087;
+var schema419 = { type: "object", additionalProperties: false, required: ["kind", "employees"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, effectiveDate: { $ref: "#/$defs/Day" }, org: { $ref: "#/$defs/Org" }, employees: { type: "array", minItems: 1, maxItems: 5000, if: { minItems: 5001 }, else: { items: { $ref: "#/$defs/GroupEmployee" } } }, county: { $ref: "#/$defs/County" }, zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, contribution: { type: "object", additionalProperties: false, properties: { employee: { $ref: "#/$defs/Contribution" }, dependents: { $ref: "#/$defs/Contribution" } } }, exchange: { type: "string", enum: ["on", "off", "any"] }, filter: { $ref: "#/$defs/QuoteFilter" }, offset: { type: "integer", minimum: 0, maximum: 1e5 }, limit: { type: "integer", minimum: 0, maximum: 1000 }, include: { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["shares"] } } }, allowance: { $ref: "#/$defs/MonthlyPrice" } } };
+var schema422 = { type: "object", additionalProperties: false, properties: { people: { type: "array", maxItems: 50, if: { minItems: 51 }, else: { items: { type: "object", additionalProperties: false, properties: { age: { type: "number" }, usesTobacco: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] } } } } }, county: { type: "string", maxLength: 64 }, zipCode: { type: "string", maxLength: 64 }, income: { type: "number" }, allowance: { type: "number" } } };
+function validate190(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate181.evaluated;
+  const evaluated0 = validate190.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9056,15 +9056,15 @@ function validate181(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate181.errors = vErrors;
+  validate190.errors = vErrors;
   return errors === 0;
 }
-validate181.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema276 = { type: "object", additionalProperties: false, properties: { metalLevel: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/Words" } } }, planType: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/Words" } } }, issuer: { type: "array", maxItems: 50, if: { minItems: 51 }, else: { items: { $ref: "#/$defs/Words" } } }, objectId: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ObjectId" } } }, deductibleMax: { $ref: "#/$defs/Dollars" }, netPremiumMax: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" } } };
-function validate140(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate190.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema296 = { type: "object", additionalProperties: false, properties: { metalLevel: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/Words" } } }, planType: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/Words" } } }, issuer: { type: "array", maxItems: 50, if: { minItems: 51 }, else: { items: { $ref: "#/$defs/Words" } } }, objectId: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ObjectId" } } }, deductibleMax: { $ref: "#/$defs/Dollars" }, netPremiumMax: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" } } };
+function validate149(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate140.evaluated;
+  const evaluated0 = validate149.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9073,7 +9073,7 @@ function validate140(data, { instancePath = "", parentData, parentDataProperty, 
   }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema276.properties, key0)) {
+      if (!func3.call(schema296.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["metalLevel", "planType", "issuer", "objectId", "deductibleMax", "netPremiumMax", "isHsaEligible", "isStandardized", "hasChildDental", "hasAdultDental"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -9588,14 +9588,14 @@ function validate140(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate140.errors = vErrors;
+  validate149.errors = vErrors;
   return errors === 0;
 }
-validate140.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1075(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate149.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1088(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1075.evaluated;
+  const evaluated0 = validate1088.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -9622,7 +9622,7 @@ function validate1075(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema397.properties, key0)) {
+      if (!func3.call(schema419.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["kind", "planYear", "effectiveDate", "org", "employees", "county", "zipCode", "contribution", "exchange", "filter", "offset", "limit", "include", "allowance"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -9644,7 +9644,7 @@ function validate1075(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data0 === "small-group" || data0 === "ichra")) {
-        const err4 = { instancePath: instancePath + "/kind", schemaPath: "#/properties/kind/enum", keyword: "enum", params: { allowedValues: schema397.properties.kind.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/kind", schemaPath: "#/properties/kind/enum", keyword: "enum", params: { allowedValues: schema419.properties.kind.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -9868,7 +9868,7 @@ function validate1075(data, { instancePath = "", parentData, parentDataProperty,
                             errors++;
                           }
                           if (!(data10 === "self" || data10 === "spouse" || data10 === "dependent")) {
-                            const err21 = { instancePath: instancePath + "/employees/" + i0 + "/people/" + i1 + "/relationship", schemaPath: "#/$defs/GroupEmployee/properties/people/else/items/properties/relationship/enum", keyword: "enum", params: { allowedValues: schema400.properties.people.else.items.properties.relationship.enum }, message: "must be equal to one of the allowed values" };
+                            const err21 = { instancePath: instancePath + "/employees/" + i0 + "/people/" + i1 + "/relationship", schemaPath: "#/$defs/GroupEmployee/properties/people/else/items/properties/relationship/enum", keyword: "enum", params: { allowedValues: schema422.properties.people.else.items.properties.relationship.enum }, message: "must be equal to one of the allowed values" };
                             if (vErrors === null) {
                               vErrors = [err21];
                             } else {
@@ -10135,14 +10135,14 @@ function validate1075(data, { instancePath = "", parentData, parentDataProperty,
           }
         }
         if (data17.employee !== undefined && func3.call(data17, "employee")) {
-          if (!validate181(data17.employee, { instancePath: instancePath + "/contribution/employee", parentData: data17, parentDataProperty: "employee", rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate181.errors : append(vErrors, validate181.errors);
+          if (!validate190(data17.employee, { instancePath: instancePath + "/contribution/employee", parentData: data17, parentDataProperty: "employee", rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate190.errors : append(vErrors, validate190.errors);
             errors = vErrors.length;
           }
         }
         if (data17.dependents !== undefined && func3.call(data17, "dependents")) {
-          if (!validate181(data17.dependents, { instancePath: instancePath + "/contribution/dependents", parentData: data17, parentDataProperty: "dependents", rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate181.errors : append(vErrors, validate181.errors);
+          if (!validate190(data17.dependents, { instancePath: instancePath + "/contribution/dependents", parentData: data17, parentDataProperty: "dependents", rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate190.errors : append(vErrors, validate190.errors);
             errors = vErrors.length;
           }
         }
@@ -10168,7 +10168,7 @@ function validate1075(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data20 === "on" || data20 === "off" || data20 === "any")) {
-        const err48 = { instancePath: instancePath + "/exchange", schemaPath: "#/properties/exchange/enum", keyword: "enum", params: { allowedValues: schema397.properties.exchange.enum }, message: "must be equal to one of the allowed values" };
+        const err48 = { instancePath: instancePath + "/exchange", schemaPath: "#/properties/exchange/enum", keyword: "enum", params: { allowedValues: schema419.properties.exchange.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err48];
         } else {
@@ -10178,8 +10178,8 @@ function validate1075(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate140(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate140.errors : append(vErrors, validate140.errors);
+      if (!validate149(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate149.errors : append(vErrors, validate149.errors);
         errors = vErrors.length;
       }
     }
@@ -10288,7 +10288,7 @@ function validate1075(data, { instancePath = "", parentData, parentDataProperty,
               errors++;
             }
             if (!(data25 === "shares")) {
-              const err57 = { instancePath: instancePath + "/include/" + i2, schemaPath: "#/properties/include/else/items/enum", keyword: "enum", params: { allowedValues: schema397.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" };
+              const err57 = { instancePath: instancePath + "/include/" + i2, schemaPath: "#/properties/include/else/items/enum", keyword: "enum", params: { allowedValues: schema419.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" };
               if (vErrors === null) {
                 vErrors = [err57];
               } else {
@@ -10370,34 +10370,34 @@ function validate1075(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1075.errors = vErrors;
+  validate1088.errors = vErrors;
   return errors === 0;
 }
-validate1075.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1074(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1088.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1087(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1074.evaluated;
+  const evaluated0 = validate1087.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1075(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1075.errors : append(vErrors, validate1075.errors);
+  if (!validate1088(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1088.errors : append(vErrors, validate1088.errors);
     errors = vErrors.length;
   }
-  validate1074.errors = vErrors;
+  validate1087.errors = vErrors;
   return errors === 0;
 }
-validate1074.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkHeaderText = validate1080;
+validate1087.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkHeaderText = validate1093;
 var pattern2 = new RegExp("^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$", "u");
-function validate1080(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1093(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1080.evaluated;
+  const evaluated0 = validate1093.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -10432,15 +10432,15 @@ function validate1080(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1080.errors = vErrors;
+  validate1093.errors = vErrors;
   return errors === 0;
 }
-validate1080.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkHealth = validate1081;
-function validate1081(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1093.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkHealth = validate1094;
+function validate1094(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1081.evaluated;
+  const evaluated0 = validate1094.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -10498,15 +10498,15 @@ function validate1081(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1081.errors = vErrors;
+  validate1094.errors = vErrors;
   return errors === 0;
 }
-validate1081.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkIdempotencyKey = validate1021;
-function validate1021(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1094.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkIdempotencyKey = validate1030;
+function validate1030(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1021.evaluated;
+  const evaluated0 = validate1030.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -10541,15 +10541,15 @@ function validate1021(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1021.errors = vErrors;
+  validate1030.errors = vErrors;
   return errors === 0;
 }
-validate1021.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkIdempotencyReplayed = validate1022;
-function validate1022(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1030.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkIdempotencyReplayed = validate1031;
+function validate1031(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1022.evaluated;
+  const evaluated0 = validate1031.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -10574,16 +10574,16 @@ function validate1022(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1022.errors = vErrors;
+  validate1031.errors = vErrors;
   return errors === 0;
 }
-validate1022.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkImportPlansQueryExisting = validate1023;
-var schema1057 = { type: "string", enum: ["keep", "replace"] };
-function validate1023(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1031.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkImportPlansQueryExisting = validate1032;
+var schema1079 = { type: "string", enum: ["keep", "replace"] };
+function validate1032(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1023.evaluated;
+  const evaluated0 = validate1032.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -10600,7 +10600,7 @@ function validate1023(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "keep" || data === "replace")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1057.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1079.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -10608,16 +10608,16 @@ function validate1023(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1023.errors = vErrors;
+  validate1032.errors = vErrors;
   return errors === 0;
 }
-validate1023.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkIndexing = validate1082;
+validate1032.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkIndexing = validate1095;
 var schema250 = { type: "object", additionalProperties: false, required: ["objectId", "committed", "searchable", "state"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, committed: { type: "integer", minimum: 1 }, searchable: { type: "integer", minimum: 0 }, state: { type: "string", enum: ["pending", "searchable", "failed"] }, reason: { type: "string" }, timeline: { $ref: "#/$defs/Timeline" }, traceId: { type: "string", pattern: "^[0-9a-f]{32}$" } } };
-function validate1083(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1096(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1083.evaluated;
+  const evaluated0 = validate1096.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -10955,34 +10955,34 @@ function validate1083(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1083.errors = vErrors;
+  validate1096.errors = vErrors;
   return errors === 0;
 }
-validate1083.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1082(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1096.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1095(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1082.evaluated;
+  const evaluated0 = validate1095.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1083(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1083.errors : append(vErrors, validate1083.errors);
+  if (!validate1096(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1096.errors : append(vErrors, validate1096.errors);
     errors = vErrors.length;
   }
-  validate1082.errors = vErrors;
+  validate1095.errors = vErrors;
   return errors === 0;
 }
-validate1082.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkIndexingState = validate1024;
-var schema1058 = { type: "string", enum: ["pending", "searchable", "failed"] };
-function validate1024(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1095.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkIndexingState = validate1033;
+var schema1080 = { type: "string", enum: ["pending", "searchable", "failed"] };
+function validate1033(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1024.evaluated;
+  const evaluated0 = validate1033.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -10999,7 +10999,7 @@ function validate1024(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "pending" || data === "searchable" || data === "failed")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1058.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1080.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -11007,17 +11007,17 @@ function validate1024(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1024.errors = vErrors;
+  validate1033.errors = vErrors;
   return errors === 0;
 }
-validate1024.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkJsonPatch = validate1085;
+validate1033.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkJsonPatch = validate1098;
 var schema209 = { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { anyOf: [{ title: "add, replace or test", type: "object", required: ["op", "path", "value"], properties: { op: { type: "string", enum: ["add", "replace", "test"] }, path: { $ref: "#/$defs/JsonPointer" }, value: {} } }, { title: "remove", type: "object", required: ["op", "path"], properties: { op: { type: "string", const: "remove" }, path: { $ref: "#/$defs/JsonPointer" } } }, { title: "move or copy", type: "object", required: ["op", "from", "path"], properties: { op: { type: "string", enum: ["move", "copy"] }, from: { $ref: "#/$defs/JsonPointer" }, path: { $ref: "#/$defs/JsonPointer" } } }] } } };
 var pattern83 = new RegExp("^(?:/(?:[^~/]|~[01])*)*$", "u");
-function validate1086(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1099(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1086.evaluated;
+  const evaluated0 = validate1099.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -11446,37 +11446,37 @@ function validate1086(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1086.errors = vErrors;
+  validate1099.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate1086.evaluated = { dynamicProps: false, dynamicItems: true };
-function validate1085(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1099.evaluated = { dynamicProps: false, dynamicItems: true };
+function validate1098(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1085.evaluated;
+  const evaluated0 = validate1098.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1086(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1086.errors : append(vErrors, validate1086.errors);
+  if (!validate1099(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1099.errors : append(vErrors, validate1099.errors);
     errors = vErrors.length;
   } else {
-    var items0 = validate1086.evaluated.items;
+    var items0 = validate1099.evaluated.items;
   }
-  validate1085.errors = vErrors;
+  validate1098.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate1085.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkLimit = validate1025;
-function validate1025(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1098.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkLimit = validate1034;
+function validate1034(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1025.evaluated;
+  const evaluated0 = validate1034.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -11512,15 +11512,15 @@ function validate1025(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1025.errors = vErrors;
+  validate1034.errors = vErrors;
   return errors === 0;
 }
-validate1025.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkListPlansQueryAge = validate1026;
-function validate1026(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1034.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkListPlansQueryAge = validate1035;
+function validate1035(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1026.evaluated;
+  const evaluated0 = validate1035.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -11621,17 +11621,17 @@ function validate1026(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1026.errors = vErrors;
+  validate1035.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate1026.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryAttribute = validate1027;
-var pattern271 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
-function validate1027(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1035.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryAttribute = validate1036;
+var pattern273 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
+function validate1036(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1027.evaluated;
+  const evaluated0 = validate1036.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -11686,7 +11686,7 @@ function validate1027(data, { instancePath = "", parentData, parentDataProperty,
             }
             errors++;
           }
-          if (!pattern271.test(data0)) {
+          if (!pattern273.test(data0)) {
             const err3 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/pattern", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" + '"' };
             if (vErrors === null) {
               vErrors = [err3];
@@ -11740,17 +11740,17 @@ function validate1027(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1027.errors = vErrors;
+  validate1036.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate1027.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryFacets = validate1028;
-var schema1062 = { type: "array", maxItems: 6, if: { minItems: 7 }, else: { items: { type: "string", enum: ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
-function validate1028(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1036.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryFacets = validate1037;
+var schema1084 = { type: "array", maxItems: 6, if: { minItems: 7 }, else: { items: { type: "string", enum: ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
+function validate1037(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1028.evaluated;
+  const evaluated0 = validate1037.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -11796,7 +11796,7 @@ function validate1028(data, { instancePath = "", parentData, parentDataProperty,
           errors++;
         }
         if (!(data0 === "planYear" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "issuer" || data0 === "planType")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1062.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1084.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -11840,17 +11840,17 @@ function validate1028(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1028.errors = vErrors;
+  validate1037.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate1028.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryInclude = validate1029;
-var schema1063 = { type: "array", maxItems: 2, if: { minItems: 3 }, else: { items: { type: "string", enum: ["plan", "total"] } } };
-function validate1029(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1037.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryInclude = validate1038;
+var schema1085 = { type: "array", maxItems: 2, if: { minItems: 3 }, else: { items: { type: "string", enum: ["plan", "total"] } } };
+function validate1038(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1029.evaluated;
+  const evaluated0 = validate1038.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -11896,7 +11896,7 @@ function validate1029(data, { instancePath = "", parentData, parentDataProperty,
           errors++;
         }
         if (!(data0 === "plan" || data0 === "total")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1063.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1085.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -11940,16 +11940,16 @@ function validate1029(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1029.errors = vErrors;
+  validate1038.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate1029.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryMarket = validate1030;
-function validate1030(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1038.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryMarket = validate1039;
+function validate1039(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1030.evaluated;
+  const evaluated0 = validate1039.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -12058,16 +12058,16 @@ function validate1030(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1030.errors = vErrors;
+  validate1039.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate1030.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryMetalLevel = validate1031;
-function validate1031(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1039.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryMetalLevel = validate1040;
+function validate1040(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1031.evaluated;
+  const evaluated0 = validate1040.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -12176,16 +12176,16 @@ function validate1031(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1031.errors = vErrors;
+  validate1040.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate1031.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryObjectId = validate1032;
-function validate1032(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1040.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryObjectId = validate1041;
+function validate1041(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1032.evaluated;
+  const evaluated0 = validate1041.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -12294,16 +12294,16 @@ function validate1032(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1032.errors = vErrors;
+  validate1041.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate1032.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryPlanType = validate1033;
-function validate1033(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1041.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryPlanType = validate1042;
+function validate1042(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1033.evaluated;
+  const evaluated0 = validate1042.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -12338,15 +12338,15 @@ function validate1033(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1033.errors = vErrors;
+  validate1042.errors = vErrors;
   return errors === 0;
 }
-validate1033.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkListPlansQueryPlanYear = validate1034;
-function validate1034(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1042.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkListPlansQueryPlanYear = validate1043;
+function validate1043(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1034.evaluated;
+  const evaluated0 = validate1043.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -12447,17 +12447,17 @@ function validate1034(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1034.errors = vErrors;
+  validate1043.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate1034.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQuerySort = validate1035;
-var schema1072 = { type: "string", enum: ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
-function validate1035(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1043.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQuerySort = validate1044;
+var schema1094 = { type: "string", enum: ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
+function validate1044(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1035.evaluated;
+  const evaluated0 = validate1044.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -12474,7 +12474,7 @@ function validate1035(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "objectId" || data === "planType" || data === "-planType" || data === "creationDate" || data === "-creationDate" || data === "planName" || data === "-planName" || data === "deductible" || data === "-deductible" || data === "outOfPocketLimit" || data === "-outOfPocketLimit" || data === "serviceCopay" || data === "-serviceCopay" || data === "premium" || data === "yearWithoutCare" || data === "yearWithDiabetes" || data === "yearAtMost")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1072.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1094.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -12482,15 +12482,15 @@ function validate1035(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1035.errors = vErrors;
+  validate1044.errors = vErrors;
   return errors === 0;
 }
-validate1035.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkListPlansQueryState = validate1036;
-function validate1036(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1044.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkListPlansQueryState = validate1045;
+function validate1045(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1036.evaluated;
+  const evaluated0 = validate1045.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -12581,17 +12581,17 @@ function validate1036(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1036.errors = vErrors;
+  validate1045.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate1036.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkListPlansQueryVariant = validate1037;
-var schema1074 = { type: "string", enum: ["standard"] };
-function validate1037(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1045.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkListPlansQueryVariant = validate1046;
+var schema1096 = { type: "string", enum: ["standard"] };
+function validate1046(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1037.evaluated;
+  const evaluated0 = validate1046.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -12608,7 +12608,7 @@ function validate1037(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "standard")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1074.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1096.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -12616,15 +12616,15 @@ function validate1037(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1037.errors = vErrors;
+  validate1046.errors = vErrors;
   return errors === 0;
 }
-validate1037.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkListPlansQueryZipCode = validate1038;
-function validate1038(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1046.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkListPlansQueryZipCode = validate1047;
+function validate1047(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1038.evaluated;
+  const evaluated0 = validate1047.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -12668,16 +12668,172 @@ function validate1038(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1038.errors = vErrors;
+  validate1047.errors = vErrors;
   return errors === 0;
 }
-validate1038.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkLocation = validate1039;
-var formats2 = /^(?:[a-z][a-z0-9+\-.]*:)?(?:\/?\/(?:(?:[a-z0-9\-._~!$&'()*+,;=:]|%[0-9a-f]{2})*@)?(?:\[(?:(?:(?:(?:[0-9a-f]{1,4}:){6}|::(?:[0-9a-f]{1,4}:){5}|(?:[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){4}|(?:(?:[0-9a-f]{1,4}:){0,1}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){3}|(?:(?:[0-9a-f]{1,4}:){0,2}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){2}|(?:(?:[0-9a-f]{1,4}:){0,3}[0-9a-f]{1,4})?::[0-9a-f]{1,4}:|(?:(?:[0-9a-f]{1,4}:){0,4}[0-9a-f]{1,4})?::)(?:[0-9a-f]{1,4}:[0-9a-f]{1,4}|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?))|(?:(?:[0-9a-f]{1,4}:){0,5}[0-9a-f]{1,4})?::[0-9a-f]{1,4}|(?:(?:[0-9a-f]{1,4}:){0,6}[0-9a-f]{1,4})?::)|[Vv][0-9a-f]+\.[a-z0-9\-._~!$&'()*+,;=:]+)\]|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?)|(?:[a-z0-9\-._~!$&'"()*+,;=]|%[0-9a-f]{2})*)(?::\d*)?(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*|\/(?:(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?|(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?(?:\?(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?(?:#(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?$/i;
-function validate1039(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1047.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkListPositionsQueryAge = validate1048;
+function validate1048(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1039.evaluated;
+  const evaluated0 = validate1048.evaluated;
+  if (evaluated0.dynamicProps) {
+    evaluated0.props = undefined;
+  }
+  if (evaluated0.dynamicItems) {
+    evaluated0.items = undefined;
+  }
+  if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
+    const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+    if (vErrors === null) {
+      vErrors = [err0];
+    } else {
+      vErrors.push(err0);
+    }
+    errors++;
+  }
+  if (typeof data == "number" && isFinite(data)) {
+    if (data > 120 || isNaN(data)) {
+      const err1 = { instancePath, schemaPath: "#/maximum", keyword: "maximum", params: { comparison: "<=", limit: 120 }, message: "must be <= 120" };
+      if (vErrors === null) {
+        vErrors = [err1];
+      } else {
+        vErrors.push(err1);
+      }
+      errors++;
+    }
+    if (data < 0 || isNaN(data)) {
+      const err2 = { instancePath, schemaPath: "#/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+      if (vErrors === null) {
+        vErrors = [err2];
+      } else {
+        vErrors.push(err2);
+      }
+      errors++;
+    }
+  }
+  validate1048.errors = vErrors;
+  return errors === 0;
+}
+validate1048.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkListPositionsQueryExchange = validate1049;
+var schema1099 = { type: "string", enum: ["on", "any"] };
+function validate1049(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const evaluated0 = validate1049.evaluated;
+  if (evaluated0.dynamicProps) {
+    evaluated0.props = undefined;
+  }
+  if (evaluated0.dynamicItems) {
+    evaluated0.items = undefined;
+  }
+  if (typeof data !== "string") {
+    const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+    if (vErrors === null) {
+      vErrors = [err0];
+    } else {
+      vErrors.push(err0);
+    }
+    errors++;
+  }
+  if (!(data === "on" || data === "any")) {
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1099.enum }, message: "must be equal to one of the allowed values" };
+    if (vErrors === null) {
+      vErrors = [err1];
+    } else {
+      vErrors.push(err1);
+    }
+    errors++;
+  }
+  validate1049.errors = vErrors;
+  return errors === 0;
+}
+validate1049.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkListPositionsQueryMarket = validate1050;
+var schema1100 = { type: "string", enum: ["individual", "small-group"] };
+function validate1050(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const evaluated0 = validate1050.evaluated;
+  if (evaluated0.dynamicProps) {
+    evaluated0.props = undefined;
+  }
+  if (evaluated0.dynamicItems) {
+    evaluated0.items = undefined;
+  }
+  if (typeof data !== "string") {
+    const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+    if (vErrors === null) {
+      vErrors = [err0];
+    } else {
+      vErrors.push(err0);
+    }
+    errors++;
+  }
+  if (!(data === "individual" || data === "small-group")) {
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1100.enum }, message: "must be equal to one of the allowed values" };
+    if (vErrors === null) {
+      vErrors = [err1];
+    } else {
+      vErrors.push(err1);
+    }
+    errors++;
+  }
+  validate1050.errors = vErrors;
+  return errors === 0;
+}
+validate1050.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkListPositionsQueryQuarter = validate1051;
+function validate1051(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const evaluated0 = validate1051.evaluated;
+  if (evaluated0.dynamicProps) {
+    evaluated0.props = undefined;
+  }
+  if (evaluated0.dynamicItems) {
+    evaluated0.items = undefined;
+  }
+  if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
+    const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+    if (vErrors === null) {
+      vErrors = [err0];
+    } else {
+      vErrors.push(err0);
+    }
+    errors++;
+  }
+  if (typeof data == "number" && isFinite(data)) {
+    if (data > 4 || isNaN(data)) {
+      const err1 = { instancePath, schemaPath: "#/maximum", keyword: "maximum", params: { comparison: "<=", limit: 4 }, message: "must be <= 4" };
+      if (vErrors === null) {
+        vErrors = [err1];
+      } else {
+        vErrors.push(err1);
+      }
+      errors++;
+    }
+    if (data < 1 || isNaN(data)) {
+      const err2 = { instancePath, schemaPath: "#/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
+      if (vErrors === null) {
+        vErrors = [err2];
+      } else {
+        vErrors.push(err2);
+      }
+      errors++;
+    }
+  }
+  validate1051.errors = vErrors;
+  return errors === 0;
+}
+validate1051.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkLocation = validate1052;
+var formats2 = /^(?:[a-z][a-z0-9+\-.]*:)?(?:\/?\/(?:(?:[a-z0-9\-._~!$&'()*+,;=:]|%[0-9a-f]{2})*@)?(?:\[(?:(?:(?:(?:[0-9a-f]{1,4}:){6}|::(?:[0-9a-f]{1,4}:){5}|(?:[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){4}|(?:(?:[0-9a-f]{1,4}:){0,1}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){3}|(?:(?:[0-9a-f]{1,4}:){0,2}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){2}|(?:(?:[0-9a-f]{1,4}:){0,3}[0-9a-f]{1,4})?::[0-9a-f]{1,4}:|(?:(?:[0-9a-f]{1,4}:){0,4}[0-9a-f]{1,4})?::)(?:[0-9a-f]{1,4}:[0-9a-f]{1,4}|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?))|(?:(?:[0-9a-f]{1,4}:){0,5}[0-9a-f]{1,4})?::[0-9a-f]{1,4}|(?:(?:[0-9a-f]{1,4}:){0,6}[0-9a-f]{1,4})?::)|[Vv][0-9a-f]+\.[a-z0-9\-._~!$&'()*+,;=:]+)\]|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?)|(?:[a-z0-9\-._~!$&'"()*+,;=]|%[0-9a-f]{2})*)(?::\d*)?(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*|\/(?:(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?|(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?(?:\?(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?(?:#(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?$/i;
+function validate1052(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const evaluated0 = validate1052.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -12703,16 +12859,16 @@ function validate1039(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1039.errors = vErrors;
+  validate1052.errors = vErrors;
   return errors === 0;
 }
-validate1039.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkMarketDeclaration = validate1088;
+validate1052.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkMarketDeclaration = validate1101;
 var schema258 = { type: "object", additionalProperties: false, properties: { benchmarkPlans: { type: "array", maxItems: 5000, if: { minItems: 5001 }, else: { items: { type: "object", additionalProperties: false, required: ["kind", "objectIds"], properties: { kind: { type: "string", enum: ["silver", "dental"] }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } }, objectIds: { type: "array", minItems: 1, maxItems: 5000, if: { minItems: 5001 }, else: { items: { $ref: "#/$defs/ObjectId" } } } } } } }, zipCodes: { type: "array", maxItems: 5000, if: { minItems: 5001 }, else: { items: { type: "object", additionalProperties: false, required: ["zipCode", "counties"], properties: { zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } } } } } }, crosswalk: { type: "array", maxItems: 20000, if: { minItems: 20001 }, else: { items: { type: "object", additionalProperties: false, required: ["from"], properties: { from: { type: "string", minLength: 1, maxLength: 64 }, to: { type: "string", minLength: 1, maxLength: 64 }, ageOffTo: { type: "string", minLength: 1, maxLength: 64 }, reason: { type: "integer", minimum: 0, maximum: 99 }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } }, zipCodes: { type: "array", minItems: 1, maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" } } } } } } } } };
-function validate1089(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1102(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1089.evaluated;
+  const evaluated0 = validate1102.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -13784,34 +13940,1216 @@ function validate1089(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1089.errors = vErrors;
+  validate1102.errors = vErrors;
   return errors === 0;
 }
-validate1089.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1088(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1102.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1101(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1088.evaluated;
+  const evaluated0 = validate1101.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1089(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1089.errors : append(vErrors, validate1089.errors);
+  if (!validate1102(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1102.errors : append(vErrors, validate1102.errors);
     errors = vErrors.length;
   }
-  validate1088.errors = vErrors;
+  validate1101.errors = vErrors;
   return errors === 0;
 }
-validate1088.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkMergePatch = validate1091;
-var schema207 = { type: "object", additionalProperties: true, properties: { planType: { type: ["string", "null"] }, creationDate: { type: ["string", "null"] }, planName: { type: ["string", "null"] }, issuer: { type: ["string", "null"] }, planYear: { type: ["integer", "null"] }, validFrom: { type: ["string", "null"] }, validTo: { type: ["string", "null"] }, state: { type: ["string", "null"] }, market: { type: ["string", "null"] }, metalLevel: { type: ["string", "null"] }, documents: { type: ["object", "null"], additionalProperties: { type: ["string", "null"] } }, attributes: { type: ["object", "null"], additionalProperties: { type: ["string", "null"] } }, premiums: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } }, ehbShare: { type: ["number", "null"] }, offeredTo: { type: ["string", "null"] }, birthCost: { type: ["number", "null"] }, diabetesCost: { type: ["number", "null"] }, fractureCost: { type: ["number", "null"] }, planCostShares: { type: ["object", "null"], additionalProperties: true }, linkedPlanServices: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } }, benefits: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } } } };
-function validate1091(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1101.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkMarketPositions = validate1104;
+var schema264 = { type: "object", additionalProperties: false, required: ["state", "planYear", "market", "age", "ratingAreas", "assumptions", "items"], properties: { state: { type: "string" }, planYear: { type: "integer", format: "int32" }, market: { type: "string", enum: ["individual", "small-group"] }, quarter: { type: "integer", format: "int32" }, age: { type: "integer", format: "int32" }, ratingAreas: { type: "array", items: { type: "object", additionalProperties: false, required: ["ratingArea", "counties", "benchmarks"], properties: { ratingArea: { type: "integer", format: "int32" }, counties: { type: "array", items: { $ref: "#/$defs/County" } }, benchmarks: { type: "array", items: { type: "object", additionalProperties: false, required: ["counties"], properties: { counties: { type: "array", items: { $ref: "#/$defs/County" } }, premium: { $ref: "#/$defs/Dollars" }, reason: { $ref: "#/$defs/NoBenchmarkReason" }, objectId: { type: "string" } } } } } } }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, items: { type: "array", items: { type: "object", additionalProperties: false, required: ["objectId", "positions"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, variant: { type: "string" }, positions: { type: "array", items: { $ref: "#/$defs/AreaPosition" } } } } } } };
+var schema268 = { type: "string", enum: ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] };
+var schema270 = { type: "object", additionalProperties: false, required: ["ratingArea", "countyCount", "isWholeArea"], properties: { ratingArea: { type: "integer", format: "int32" }, countyCount: { type: "integer", format: "int32" }, isWholeArea: { type: "boolean" }, premium: { $ref: "#/$defs/Dollars" }, noPremium: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] }, rank: { type: "integer", format: "int32" }, rankedCount: { type: "integer", format: "int32" }, unpricedCount: { type: "integer", format: "int32" }, aboveLowest: { $ref: "#/$defs/Dollars" }, aboveBenchmark: { type: "object", additionalProperties: false, required: ["min", "max"], properties: { min: { type: "number" }, max: { type: "number" } } }, noBenchmark: { $ref: "#/$defs/NoBenchmarkReason" }, previous: { type: "array", items: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, change: { type: "number" }, changePercent: { type: "number" } } } } } };
+function validate136(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1091.evaluated;
+  const evaluated0 = validate136.evaluated;
+  if (evaluated0.dynamicProps) {
+    evaluated0.props = undefined;
+  }
+  if (evaluated0.dynamicItems) {
+    evaluated0.items = undefined;
+  }
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.ratingArea === undefined || !func3.call(data, "ratingArea")) {
+      const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "ratingArea" }, message: "must have required property '" + "ratingArea" + "'" };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    if (data.countyCount === undefined || !func3.call(data, "countyCount")) {
+      const err1 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "countyCount" }, message: "must have required property '" + "countyCount" + "'" };
+      if (vErrors === null) {
+        vErrors = [err1];
+      } else {
+        vErrors.push(err1);
+      }
+      errors++;
+    }
+    if (data.isWholeArea === undefined || !func3.call(data, "isWholeArea")) {
+      const err2 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "isWholeArea" }, message: "must have required property '" + "isWholeArea" + "'" };
+      if (vErrors === null) {
+        vErrors = [err2];
+      } else {
+        vErrors.push(err2);
+      }
+      errors++;
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!func3.call(schema270.properties, key0)) {
+        const err3 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["ratingArea", "countyCount", "isWholeArea", "premium", "noPremium", "rank", "rankedCount", "unpricedCount", "aboveLowest", "aboveBenchmark", "noBenchmark", "previous"] }, message: "must NOT have additional properties" };
+        if (vErrors === null) {
+          vErrors = [err3];
+        } else {
+          vErrors.push(err3);
+        }
+        errors++;
+      }
+    }
+    if (data.ratingArea !== undefined && func3.call(data, "ratingArea")) {
+      let data0 = data.ratingArea;
+      if (!(typeof data0 == "number" && (!(data0 % 1) && !isNaN(data0)) && isFinite(data0))) {
+        const err4 = { instancePath: instancePath + "/ratingArea", schemaPath: "#/properties/ratingArea/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err4];
+        } else {
+          vErrors.push(err4);
+        }
+        errors++;
+      }
+      if (typeof data0 == "number" && isFinite(data0)) {
+        if (!formats24.validate(data0)) {
+          const err5 = { instancePath: instancePath + "/ratingArea", schemaPath: "#/properties/ratingArea/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+          if (vErrors === null) {
+            vErrors = [err5];
+          } else {
+            vErrors.push(err5);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.countyCount !== undefined && func3.call(data, "countyCount")) {
+      let data1 = data.countyCount;
+      if (!(typeof data1 == "number" && (!(data1 % 1) && !isNaN(data1)) && isFinite(data1))) {
+        const err6 = { instancePath: instancePath + "/countyCount", schemaPath: "#/properties/countyCount/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err6];
+        } else {
+          vErrors.push(err6);
+        }
+        errors++;
+      }
+      if (typeof data1 == "number" && isFinite(data1)) {
+        if (!formats24.validate(data1)) {
+          const err7 = { instancePath: instancePath + "/countyCount", schemaPath: "#/properties/countyCount/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+          if (vErrors === null) {
+            vErrors = [err7];
+          } else {
+            vErrors.push(err7);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.isWholeArea !== undefined && func3.call(data, "isWholeArea")) {
+      if (typeof data.isWholeArea !== "boolean") {
+        const err8 = { instancePath: instancePath + "/isWholeArea", schemaPath: "#/properties/isWholeArea/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err8];
+        } else {
+          vErrors.push(err8);
+        }
+        errors++;
+      }
+    }
+    if (data.premium !== undefined && func3.call(data, "premium")) {
+      let data3 = data.premium;
+      if (typeof data3 == "number" && isFinite(data3)) {
+        if (data3 < 0 || isNaN(data3)) {
+          const err9 = { instancePath: instancePath + "/premium", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err9];
+          } else {
+            vErrors.push(err9);
+          }
+          errors++;
+        }
+      } else {
+        const err10 = { instancePath: instancePath + "/premium", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err10];
+        } else {
+          vErrors.push(err10);
+        }
+        errors++;
+      }
+    }
+    if (data.noPremium !== undefined && func3.call(data, "noPremium")) {
+      let data4 = data.noPremium;
+      if (typeof data4 !== "string") {
+        const err11 = { instancePath: instancePath + "/noPremium", schemaPath: "#/properties/noPremium/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err11];
+        } else {
+          vErrors.push(err11);
+        }
+        errors++;
+      }
+      if (!(data4 === "needs-zip-code" || data4 === "unknown-rate" || data4 === "no-family-tier" || data4 === "missing-variant")) {
+        const err12 = { instancePath: instancePath + "/noPremium", schemaPath: "#/properties/noPremium/enum", keyword: "enum", params: { allowedValues: schema270.properties.noPremium.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err12];
+        } else {
+          vErrors.push(err12);
+        }
+        errors++;
+      }
+    }
+    if (data.rank !== undefined && func3.call(data, "rank")) {
+      let data5 = data.rank;
+      if (!(typeof data5 == "number" && (!(data5 % 1) && !isNaN(data5)) && isFinite(data5))) {
+        const err13 = { instancePath: instancePath + "/rank", schemaPath: "#/properties/rank/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err13];
+        } else {
+          vErrors.push(err13);
+        }
+        errors++;
+      }
+      if (typeof data5 == "number" && isFinite(data5)) {
+        if (!formats24.validate(data5)) {
+          const err14 = { instancePath: instancePath + "/rank", schemaPath: "#/properties/rank/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+          if (vErrors === null) {
+            vErrors = [err14];
+          } else {
+            vErrors.push(err14);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.rankedCount !== undefined && func3.call(data, "rankedCount")) {
+      let data6 = data.rankedCount;
+      if (!(typeof data6 == "number" && (!(data6 % 1) && !isNaN(data6)) && isFinite(data6))) {
+        const err15 = { instancePath: instancePath + "/rankedCount", schemaPath: "#/properties/rankedCount/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err15];
+        } else {
+          vErrors.push(err15);
+        }
+        errors++;
+      }
+      if (typeof data6 == "number" && isFinite(data6)) {
+        if (!formats24.validate(data6)) {
+          const err16 = { instancePath: instancePath + "/rankedCount", schemaPath: "#/properties/rankedCount/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+          if (vErrors === null) {
+            vErrors = [err16];
+          } else {
+            vErrors.push(err16);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.unpricedCount !== undefined && func3.call(data, "unpricedCount")) {
+      let data7 = data.unpricedCount;
+      if (!(typeof data7 == "number" && (!(data7 % 1) && !isNaN(data7)) && isFinite(data7))) {
+        const err17 = { instancePath: instancePath + "/unpricedCount", schemaPath: "#/properties/unpricedCount/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err17];
+        } else {
+          vErrors.push(err17);
+        }
+        errors++;
+      }
+      if (typeof data7 == "number" && isFinite(data7)) {
+        if (!formats24.validate(data7)) {
+          const err18 = { instancePath: instancePath + "/unpricedCount", schemaPath: "#/properties/unpricedCount/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+          if (vErrors === null) {
+            vErrors = [err18];
+          } else {
+            vErrors.push(err18);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.aboveLowest !== undefined && func3.call(data, "aboveLowest")) {
+      let data8 = data.aboveLowest;
+      if (typeof data8 == "number" && isFinite(data8)) {
+        if (data8 < 0 || isNaN(data8)) {
+          const err19 = { instancePath: instancePath + "/aboveLowest", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err19];
+          } else {
+            vErrors.push(err19);
+          }
+          errors++;
+        }
+      } else {
+        const err20 = { instancePath: instancePath + "/aboveLowest", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err20];
+        } else {
+          vErrors.push(err20);
+        }
+        errors++;
+      }
+    }
+    if (data.aboveBenchmark !== undefined && func3.call(data, "aboveBenchmark")) {
+      let data9 = data.aboveBenchmark;
+      if (data9 && typeof data9 == "object" && !Array.isArray(data9)) {
+        if (data9.min === undefined || !func3.call(data9, "min")) {
+          const err21 = { instancePath: instancePath + "/aboveBenchmark", schemaPath: "#/properties/aboveBenchmark/required", keyword: "required", params: { missingProperty: "min" }, message: "must have required property '" + "min" + "'" };
+          if (vErrors === null) {
+            vErrors = [err21];
+          } else {
+            vErrors.push(err21);
+          }
+          errors++;
+        }
+        if (data9.max === undefined || !func3.call(data9, "max")) {
+          const err22 = { instancePath: instancePath + "/aboveBenchmark", schemaPath: "#/properties/aboveBenchmark/required", keyword: "required", params: { missingProperty: "max" }, message: "must have required property '" + "max" + "'" };
+          if (vErrors === null) {
+            vErrors = [err22];
+          } else {
+            vErrors.push(err22);
+          }
+          errors++;
+        }
+        for (const key1 of Object.keys(data9)) {
+          if (!(key1 === "min" || key1 === "max")) {
+            const err23 = { instancePath: instancePath + "/aboveBenchmark", schemaPath: "#/properties/aboveBenchmark/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["min", "max"] }, message: "must NOT have additional properties" };
+            if (vErrors === null) {
+              vErrors = [err23];
+            } else {
+              vErrors.push(err23);
+            }
+            errors++;
+          }
+        }
+        if (data9.min !== undefined && func3.call(data9, "min")) {
+          let data10 = data9.min;
+          if (!(typeof data10 == "number" && isFinite(data10))) {
+            const err24 = { instancePath: instancePath + "/aboveBenchmark/min", schemaPath: "#/properties/aboveBenchmark/properties/min/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            if (vErrors === null) {
+              vErrors = [err24];
+            } else {
+              vErrors.push(err24);
+            }
+            errors++;
+          }
+        }
+        if (data9.max !== undefined && func3.call(data9, "max")) {
+          let data11 = data9.max;
+          if (!(typeof data11 == "number" && isFinite(data11))) {
+            const err25 = { instancePath: instancePath + "/aboveBenchmark/max", schemaPath: "#/properties/aboveBenchmark/properties/max/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            if (vErrors === null) {
+              vErrors = [err25];
+            } else {
+              vErrors.push(err25);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err26 = { instancePath: instancePath + "/aboveBenchmark", schemaPath: "#/properties/aboveBenchmark/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+        if (vErrors === null) {
+          vErrors = [err26];
+        } else {
+          vErrors.push(err26);
+        }
+        errors++;
+      }
+    }
+    if (data.noBenchmark !== undefined && func3.call(data, "noBenchmark")) {
+      let data12 = data.noBenchmark;
+      if (typeof data12 !== "string") {
+        const err27 = { instancePath: instancePath + "/noBenchmark", schemaPath: "#/$defs/NoBenchmarkReason/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err27];
+        } else {
+          vErrors.push(err27);
+        }
+        errors++;
+      }
+      if (!(data12 === "undeclared-market" || data12 === "missing-plan" || data12 === "no-silver-plan" || data12 === "no-dental-plan" || data12 === "needs-zip-code" || data12 === "unknown-rate" || data12 === "unknown-ehb-share" || data12 === "unknown-child-dental")) {
+        const err28 = { instancePath: instancePath + "/noBenchmark", schemaPath: "#/$defs/NoBenchmarkReason/enum", keyword: "enum", params: { allowedValues: schema268.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err28];
+        } else {
+          vErrors.push(err28);
+        }
+        errors++;
+      }
+    }
+    if (data.previous !== undefined && func3.call(data, "previous")) {
+      let data13 = data.previous;
+      if (Array.isArray(data13)) {
+        const len0 = data13.length;
+        for (let i0 = 0;i0 < len0; i0++) {
+          let data14 = data13[i0];
+          if (data14 && typeof data14 == "object" && !Array.isArray(data14)) {
+            if (data14.objectId === undefined || !func3.call(data14, "objectId")) {
+              const err29 = { instancePath: instancePath + "/previous/" + i0, schemaPath: "#/properties/previous/items/required", keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" };
+              if (vErrors === null) {
+                vErrors = [err29];
+              } else {
+                vErrors.push(err29);
+              }
+              errors++;
+            }
+            for (const key2 of Object.keys(data14)) {
+              if (!(key2 === "objectId" || key2 === "premium" || key2 === "change" || key2 === "changePercent")) {
+                const err30 = { instancePath: instancePath + "/previous/" + i0, schemaPath: "#/properties/previous/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["objectId", "premium", "change", "changePercent"] }, message: "must NOT have additional properties" };
+                if (vErrors === null) {
+                  vErrors = [err30];
+                } else {
+                  vErrors.push(err30);
+                }
+                errors++;
+              }
+            }
+            if (data14.objectId !== undefined && func3.call(data14, "objectId")) {
+              if (typeof data14.objectId !== "string") {
+                const err31 = { instancePath: instancePath + "/previous/" + i0 + "/objectId", schemaPath: "#/properties/previous/items/properties/objectId/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err31];
+                } else {
+                  vErrors.push(err31);
+                }
+                errors++;
+              }
+            }
+            if (data14.premium !== undefined && func3.call(data14, "premium")) {
+              let data16 = data14.premium;
+              if (typeof data16 == "number" && isFinite(data16)) {
+                if (data16 < 0 || isNaN(data16)) {
+                  const err32 = { instancePath: instancePath + "/previous/" + i0 + "/premium", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+                  if (vErrors === null) {
+                    vErrors = [err32];
+                  } else {
+                    vErrors.push(err32);
+                  }
+                  errors++;
+                }
+              } else {
+                const err33 = { instancePath: instancePath + "/previous/" + i0 + "/premium", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+                if (vErrors === null) {
+                  vErrors = [err33];
+                } else {
+                  vErrors.push(err33);
+                }
+                errors++;
+              }
+            }
+            if (data14.change !== undefined && func3.call(data14, "change")) {
+              let data17 = data14.change;
+              if (!(typeof data17 == "number" && isFinite(data17))) {
+                const err34 = { instancePath: instancePath + "/previous/" + i0 + "/change", schemaPath: "#/properties/previous/items/properties/change/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+                if (vErrors === null) {
+                  vErrors = [err34];
+                } else {
+                  vErrors.push(err34);
+                }
+                errors++;
+              }
+            }
+            if (data14.changePercent !== undefined && func3.call(data14, "changePercent")) {
+              let data18 = data14.changePercent;
+              if (!(typeof data18 == "number" && isFinite(data18))) {
+                const err35 = { instancePath: instancePath + "/previous/" + i0 + "/changePercent", schemaPath: "#/properties/previous/items/properties/changePercent/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+                if (vErrors === null) {
+                  vErrors = [err35];
+                } else {
+                  vErrors.push(err35);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err36 = { instancePath: instancePath + "/previous/" + i0, schemaPath: "#/properties/previous/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            if (vErrors === null) {
+              vErrors = [err36];
+            } else {
+              vErrors.push(err36);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err37 = { instancePath: instancePath + "/previous", schemaPath: "#/properties/previous/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err37];
+        } else {
+          vErrors.push(err37);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err38 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    if (vErrors === null) {
+      vErrors = [err38];
+    } else {
+      vErrors.push(err38);
+    }
+    errors++;
+  }
+  validate136.errors = vErrors;
+  return errors === 0;
+}
+validate136.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1105(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const evaluated0 = validate1105.evaluated;
+  if (evaluated0.dynamicProps) {
+    evaluated0.props = undefined;
+  }
+  if (evaluated0.dynamicItems) {
+    evaluated0.items = undefined;
+  }
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.state === undefined || !func3.call(data, "state")) {
+      const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "state" }, message: "must have required property '" + "state" + "'" };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    if (data.planYear === undefined || !func3.call(data, "planYear")) {
+      const err1 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "planYear" }, message: "must have required property '" + "planYear" + "'" };
+      if (vErrors === null) {
+        vErrors = [err1];
+      } else {
+        vErrors.push(err1);
+      }
+      errors++;
+    }
+    if (data.market === undefined || !func3.call(data, "market")) {
+      const err2 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "market" }, message: "must have required property '" + "market" + "'" };
+      if (vErrors === null) {
+        vErrors = [err2];
+      } else {
+        vErrors.push(err2);
+      }
+      errors++;
+    }
+    if (data.age === undefined || !func3.call(data, "age")) {
+      const err3 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "age" }, message: "must have required property '" + "age" + "'" };
+      if (vErrors === null) {
+        vErrors = [err3];
+      } else {
+        vErrors.push(err3);
+      }
+      errors++;
+    }
+    if (data.ratingAreas === undefined || !func3.call(data, "ratingAreas")) {
+      const err4 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "ratingAreas" }, message: "must have required property '" + "ratingAreas" + "'" };
+      if (vErrors === null) {
+        vErrors = [err4];
+      } else {
+        vErrors.push(err4);
+      }
+      errors++;
+    }
+    if (data.assumptions === undefined || !func3.call(data, "assumptions")) {
+      const err5 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "assumptions" }, message: "must have required property '" + "assumptions" + "'" };
+      if (vErrors === null) {
+        vErrors = [err5];
+      } else {
+        vErrors.push(err5);
+      }
+      errors++;
+    }
+    if (data.items === undefined || !func3.call(data, "items")) {
+      const err6 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" };
+      if (vErrors === null) {
+        vErrors = [err6];
+      } else {
+        vErrors.push(err6);
+      }
+      errors++;
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "state" || key0 === "planYear" || key0 === "market" || key0 === "quarter" || key0 === "age" || key0 === "ratingAreas" || key0 === "assumptions" || key0 === "items")) {
+        const err7 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["state", "planYear", "market", "quarter", "age", "ratingAreas", "assumptions", "items"] }, message: "must NOT have additional properties" };
+        if (vErrors === null) {
+          vErrors = [err7];
+        } else {
+          vErrors.push(err7);
+        }
+        errors++;
+      }
+    }
+    if (data.state !== undefined && func3.call(data, "state")) {
+      if (typeof data.state !== "string") {
+        const err8 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err8];
+        } else {
+          vErrors.push(err8);
+        }
+        errors++;
+      }
+    }
+    if (data.planYear !== undefined && func3.call(data, "planYear")) {
+      let data1 = data.planYear;
+      if (!(typeof data1 == "number" && (!(data1 % 1) && !isNaN(data1)) && isFinite(data1))) {
+        const err9 = { instancePath: instancePath + "/planYear", schemaPath: "#/properties/planYear/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err9];
+        } else {
+          vErrors.push(err9);
+        }
+        errors++;
+      }
+      if (typeof data1 == "number" && isFinite(data1)) {
+        if (!formats24.validate(data1)) {
+          const err10 = { instancePath: instancePath + "/planYear", schemaPath: "#/properties/planYear/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+          if (vErrors === null) {
+            vErrors = [err10];
+          } else {
+            vErrors.push(err10);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.market !== undefined && func3.call(data, "market")) {
+      let data2 = data.market;
+      if (typeof data2 !== "string") {
+        const err11 = { instancePath: instancePath + "/market", schemaPath: "#/properties/market/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err11];
+        } else {
+          vErrors.push(err11);
+        }
+        errors++;
+      }
+      if (!(data2 === "individual" || data2 === "small-group")) {
+        const err12 = { instancePath: instancePath + "/market", schemaPath: "#/properties/market/enum", keyword: "enum", params: { allowedValues: schema264.properties.market.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err12];
+        } else {
+          vErrors.push(err12);
+        }
+        errors++;
+      }
+    }
+    if (data.quarter !== undefined && func3.call(data, "quarter")) {
+      let data3 = data.quarter;
+      if (!(typeof data3 == "number" && (!(data3 % 1) && !isNaN(data3)) && isFinite(data3))) {
+        const err13 = { instancePath: instancePath + "/quarter", schemaPath: "#/properties/quarter/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err13];
+        } else {
+          vErrors.push(err13);
+        }
+        errors++;
+      }
+      if (typeof data3 == "number" && isFinite(data3)) {
+        if (!formats24.validate(data3)) {
+          const err14 = { instancePath: instancePath + "/quarter", schemaPath: "#/properties/quarter/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+          if (vErrors === null) {
+            vErrors = [err14];
+          } else {
+            vErrors.push(err14);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.age !== undefined && func3.call(data, "age")) {
+      let data4 = data.age;
+      if (!(typeof data4 == "number" && (!(data4 % 1) && !isNaN(data4)) && isFinite(data4))) {
+        const err15 = { instancePath: instancePath + "/age", schemaPath: "#/properties/age/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err15];
+        } else {
+          vErrors.push(err15);
+        }
+        errors++;
+      }
+      if (typeof data4 == "number" && isFinite(data4)) {
+        if (!formats24.validate(data4)) {
+          const err16 = { instancePath: instancePath + "/age", schemaPath: "#/properties/age/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+          if (vErrors === null) {
+            vErrors = [err16];
+          } else {
+            vErrors.push(err16);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.ratingAreas !== undefined && func3.call(data, "ratingAreas")) {
+      let data5 = data.ratingAreas;
+      if (Array.isArray(data5)) {
+        const len0 = data5.length;
+        for (let i0 = 0;i0 < len0; i0++) {
+          let data6 = data5[i0];
+          if (data6 && typeof data6 == "object" && !Array.isArray(data6)) {
+            if (data6.ratingArea === undefined || !func3.call(data6, "ratingArea")) {
+              const err17 = { instancePath: instancePath + "/ratingAreas/" + i0, schemaPath: "#/properties/ratingAreas/items/required", keyword: "required", params: { missingProperty: "ratingArea" }, message: "must have required property '" + "ratingArea" + "'" };
+              if (vErrors === null) {
+                vErrors = [err17];
+              } else {
+                vErrors.push(err17);
+              }
+              errors++;
+            }
+            if (data6.counties === undefined || !func3.call(data6, "counties")) {
+              const err18 = { instancePath: instancePath + "/ratingAreas/" + i0, schemaPath: "#/properties/ratingAreas/items/required", keyword: "required", params: { missingProperty: "counties" }, message: "must have required property '" + "counties" + "'" };
+              if (vErrors === null) {
+                vErrors = [err18];
+              } else {
+                vErrors.push(err18);
+              }
+              errors++;
+            }
+            if (data6.benchmarks === undefined || !func3.call(data6, "benchmarks")) {
+              const err19 = { instancePath: instancePath + "/ratingAreas/" + i0, schemaPath: "#/properties/ratingAreas/items/required", keyword: "required", params: { missingProperty: "benchmarks" }, message: "must have required property '" + "benchmarks" + "'" };
+              if (vErrors === null) {
+                vErrors = [err19];
+              } else {
+                vErrors.push(err19);
+              }
+              errors++;
+            }
+            for (const key1 of Object.keys(data6)) {
+              if (!(key1 === "ratingArea" || key1 === "counties" || key1 === "benchmarks")) {
+                const err20 = { instancePath: instancePath + "/ratingAreas/" + i0, schemaPath: "#/properties/ratingAreas/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["ratingArea", "counties", "benchmarks"] }, message: "must NOT have additional properties" };
+                if (vErrors === null) {
+                  vErrors = [err20];
+                } else {
+                  vErrors.push(err20);
+                }
+                errors++;
+              }
+            }
+            if (data6.ratingArea !== undefined && func3.call(data6, "ratingArea")) {
+              let data7 = data6.ratingArea;
+              if (!(typeof data7 == "number" && (!(data7 % 1) && !isNaN(data7)) && isFinite(data7))) {
+                const err21 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/ratingArea", schemaPath: "#/properties/ratingAreas/items/properties/ratingArea/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+                if (vErrors === null) {
+                  vErrors = [err21];
+                } else {
+                  vErrors.push(err21);
+                }
+                errors++;
+              }
+              if (typeof data7 == "number" && isFinite(data7)) {
+                if (!formats24.validate(data7)) {
+                  const err22 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/ratingArea", schemaPath: "#/properties/ratingAreas/items/properties/ratingArea/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+                  if (vErrors === null) {
+                    vErrors = [err22];
+                  } else {
+                    vErrors.push(err22);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data6.counties !== undefined && func3.call(data6, "counties")) {
+              let data8 = data6.counties;
+              if (Array.isArray(data8)) {
+                const len1 = data8.length;
+                for (let i1 = 0;i1 < len1; i1++) {
+                  let data9 = data8[i1];
+                  if (typeof data9 === "string") {
+                    if (data9.length > 5 && func0(data9) > 5) {
+                      const err23 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/counties/" + i1, schemaPath: "#/$defs/County/maxLength", keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" };
+                      if (vErrors === null) {
+                        vErrors = [err23];
+                      } else {
+                        vErrors.push(err23);
+                      }
+                      errors++;
+                    }
+                    if (data9.length < 10 && func0(data9) < 5) {
+                      const err24 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/counties/" + i1, schemaPath: "#/$defs/County/minLength", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" };
+                      if (vErrors === null) {
+                        vErrors = [err24];
+                      } else {
+                        vErrors.push(err24);
+                      }
+                      errors++;
+                    }
+                    if (!pattern29.test(data9)) {
+                      const err25 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/counties/" + i1, schemaPath: "#/$defs/County/pattern", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' };
+                      if (vErrors === null) {
+                        vErrors = [err25];
+                      } else {
+                        vErrors.push(err25);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err26 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/counties/" + i1, schemaPath: "#/$defs/County/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                    if (vErrors === null) {
+                      vErrors = [err26];
+                    } else {
+                      vErrors.push(err26);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err27 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/counties", schemaPath: "#/properties/ratingAreas/items/properties/counties/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+                if (vErrors === null) {
+                  vErrors = [err27];
+                } else {
+                  vErrors.push(err27);
+                }
+                errors++;
+              }
+            }
+            if (data6.benchmarks !== undefined && func3.call(data6, "benchmarks")) {
+              let data10 = data6.benchmarks;
+              if (Array.isArray(data10)) {
+                const len2 = data10.length;
+                for (let i2 = 0;i2 < len2; i2++) {
+                  let data11 = data10[i2];
+                  if (data11 && typeof data11 == "object" && !Array.isArray(data11)) {
+                    if (data11.counties === undefined || !func3.call(data11, "counties")) {
+                      const err28 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2, schemaPath: "#/properties/ratingAreas/items/properties/benchmarks/items/required", keyword: "required", params: { missingProperty: "counties" }, message: "must have required property '" + "counties" + "'" };
+                      if (vErrors === null) {
+                        vErrors = [err28];
+                      } else {
+                        vErrors.push(err28);
+                      }
+                      errors++;
+                    }
+                    for (const key2 of Object.keys(data11)) {
+                      if (!(key2 === "counties" || key2 === "premium" || key2 === "reason" || key2 === "objectId")) {
+                        const err29 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2, schemaPath: "#/properties/ratingAreas/items/properties/benchmarks/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["counties", "premium", "reason", "objectId"] }, message: "must NOT have additional properties" };
+                        if (vErrors === null) {
+                          vErrors = [err29];
+                        } else {
+                          vErrors.push(err29);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data11.counties !== undefined && func3.call(data11, "counties")) {
+                      let data12 = data11.counties;
+                      if (Array.isArray(data12)) {
+                        const len3 = data12.length;
+                        for (let i3 = 0;i3 < len3; i3++) {
+                          let data13 = data12[i3];
+                          if (typeof data13 === "string") {
+                            if (data13.length > 5 && func0(data13) > 5) {
+                              const err30 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/counties/" + i3, schemaPath: "#/$defs/County/maxLength", keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" };
+                              if (vErrors === null) {
+                                vErrors = [err30];
+                              } else {
+                                vErrors.push(err30);
+                              }
+                              errors++;
+                            }
+                            if (data13.length < 10 && func0(data13) < 5) {
+                              const err31 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/counties/" + i3, schemaPath: "#/$defs/County/minLength", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" };
+                              if (vErrors === null) {
+                                vErrors = [err31];
+                              } else {
+                                vErrors.push(err31);
+                              }
+                              errors++;
+                            }
+                            if (!pattern29.test(data13)) {
+                              const err32 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/counties/" + i3, schemaPath: "#/$defs/County/pattern", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' };
+                              if (vErrors === null) {
+                                vErrors = [err32];
+                              } else {
+                                vErrors.push(err32);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err33 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/counties/" + i3, schemaPath: "#/$defs/County/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                            if (vErrors === null) {
+                              vErrors = [err33];
+                            } else {
+                              vErrors.push(err33);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err34 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/counties", schemaPath: "#/properties/ratingAreas/items/properties/benchmarks/items/properties/counties/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+                        if (vErrors === null) {
+                          vErrors = [err34];
+                        } else {
+                          vErrors.push(err34);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data11.premium !== undefined && func3.call(data11, "premium")) {
+                      let data14 = data11.premium;
+                      if (typeof data14 == "number" && isFinite(data14)) {
+                        if (data14 < 0 || isNaN(data14)) {
+                          const err35 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/premium", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+                          if (vErrors === null) {
+                            vErrors = [err35];
+                          } else {
+                            vErrors.push(err35);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err36 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/premium", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+                        if (vErrors === null) {
+                          vErrors = [err36];
+                        } else {
+                          vErrors.push(err36);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data11.reason !== undefined && func3.call(data11, "reason")) {
+                      let data15 = data11.reason;
+                      if (typeof data15 !== "string") {
+                        const err37 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/reason", schemaPath: "#/$defs/NoBenchmarkReason/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                        if (vErrors === null) {
+                          vErrors = [err37];
+                        } else {
+                          vErrors.push(err37);
+                        }
+                        errors++;
+                      }
+                      if (!(data15 === "undeclared-market" || data15 === "missing-plan" || data15 === "no-silver-plan" || data15 === "no-dental-plan" || data15 === "needs-zip-code" || data15 === "unknown-rate" || data15 === "unknown-ehb-share" || data15 === "unknown-child-dental")) {
+                        const err38 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/reason", schemaPath: "#/$defs/NoBenchmarkReason/enum", keyword: "enum", params: { allowedValues: schema268.enum }, message: "must be equal to one of the allowed values" };
+                        if (vErrors === null) {
+                          vErrors = [err38];
+                        } else {
+                          vErrors.push(err38);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data11.objectId !== undefined && func3.call(data11, "objectId")) {
+                      if (typeof data11.objectId !== "string") {
+                        const err39 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/objectId", schemaPath: "#/properties/ratingAreas/items/properties/benchmarks/items/properties/objectId/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                        if (vErrors === null) {
+                          vErrors = [err39];
+                        } else {
+                          vErrors.push(err39);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err40 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2, schemaPath: "#/properties/ratingAreas/items/properties/benchmarks/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+                    if (vErrors === null) {
+                      vErrors = [err40];
+                    } else {
+                      vErrors.push(err40);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err41 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks", schemaPath: "#/properties/ratingAreas/items/properties/benchmarks/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+                if (vErrors === null) {
+                  vErrors = [err41];
+                } else {
+                  vErrors.push(err41);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err42 = { instancePath: instancePath + "/ratingAreas/" + i0, schemaPath: "#/properties/ratingAreas/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            if (vErrors === null) {
+              vErrors = [err42];
+            } else {
+              vErrors.push(err42);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err43 = { instancePath: instancePath + "/ratingAreas", schemaPath: "#/properties/ratingAreas/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err43];
+        } else {
+          vErrors.push(err43);
+        }
+        errors++;
+      }
+    }
+    if (data.assumptions !== undefined && func3.call(data, "assumptions")) {
+      let data17 = data.assumptions;
+      if (Array.isArray(data17)) {
+        const len4 = data17.length;
+        for (let i4 = 0;i4 < len4; i4++) {
+          let data18 = data17[i4];
+          if (data18 && typeof data18 == "object" && !Array.isArray(data18)) {
+            if (data18.code === undefined || !func3.call(data18, "code")) {
+              const err44 = { instancePath: instancePath + "/assumptions/" + i4, schemaPath: "#/$defs/Note/required", keyword: "required", params: { missingProperty: "code" }, message: "must have required property '" + "code" + "'" };
+              if (vErrors === null) {
+                vErrors = [err44];
+              } else {
+                vErrors.push(err44);
+              }
+              errors++;
+            }
+            if (data18.text === undefined || !func3.call(data18, "text")) {
+              const err45 = { instancePath: instancePath + "/assumptions/" + i4, schemaPath: "#/$defs/Note/required", keyword: "required", params: { missingProperty: "text" }, message: "must have required property '" + "text" + "'" };
+              if (vErrors === null) {
+                vErrors = [err45];
+              } else {
+                vErrors.push(err45);
+              }
+              errors++;
+            }
+            for (const key3 of Object.keys(data18)) {
+              if (!(key3 === "code" || key3 === "text")) {
+                const err46 = { instancePath: instancePath + "/assumptions/" + i4, schemaPath: "#/$defs/Note/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key3, allowed: ["code", "text"] }, message: "must NOT have additional properties" };
+                if (vErrors === null) {
+                  vErrors = [err46];
+                } else {
+                  vErrors.push(err46);
+                }
+                errors++;
+              }
+            }
+            if (data18.code !== undefined && func3.call(data18, "code")) {
+              if (typeof data18.code !== "string") {
+                const err47 = { instancePath: instancePath + "/assumptions/" + i4 + "/code", schemaPath: "#/$defs/Note/properties/code/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err47];
+                } else {
+                  vErrors.push(err47);
+                }
+                errors++;
+              }
+            }
+            if (data18.text !== undefined && func3.call(data18, "text")) {
+              if (typeof data18.text !== "string") {
+                const err48 = { instancePath: instancePath + "/assumptions/" + i4 + "/text", schemaPath: "#/$defs/Note/properties/text/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err48];
+                } else {
+                  vErrors.push(err48);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err49 = { instancePath: instancePath + "/assumptions/" + i4, schemaPath: "#/$defs/Note/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            if (vErrors === null) {
+              vErrors = [err49];
+            } else {
+              vErrors.push(err49);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err50 = { instancePath: instancePath + "/assumptions", schemaPath: "#/properties/assumptions/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err50];
+        } else {
+          vErrors.push(err50);
+        }
+        errors++;
+      }
+    }
+    if (data.items !== undefined && func3.call(data, "items")) {
+      let data21 = data.items;
+      if (Array.isArray(data21)) {
+        const len5 = data21.length;
+        for (let i5 = 0;i5 < len5; i5++) {
+          let data22 = data21[i5];
+          if (data22 && typeof data22 == "object" && !Array.isArray(data22)) {
+            if (data22.objectId === undefined || !func3.call(data22, "objectId")) {
+              const err51 = { instancePath: instancePath + "/items/" + i5, schemaPath: "#/properties/items/items/required", keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" };
+              if (vErrors === null) {
+                vErrors = [err51];
+              } else {
+                vErrors.push(err51);
+              }
+              errors++;
+            }
+            if (data22.positions === undefined || !func3.call(data22, "positions")) {
+              const err52 = { instancePath: instancePath + "/items/" + i5, schemaPath: "#/properties/items/items/required", keyword: "required", params: { missingProperty: "positions" }, message: "must have required property '" + "positions" + "'" };
+              if (vErrors === null) {
+                vErrors = [err52];
+              } else {
+                vErrors.push(err52);
+              }
+              errors++;
+            }
+            for (const key4 of Object.keys(data22)) {
+              if (!(key4 === "objectId" || key4 === "planName" || key4 === "issuer" || key4 === "metalLevel" || key4 === "planType" || key4 === "variant" || key4 === "positions")) {
+                const err53 = { instancePath: instancePath + "/items/" + i5, schemaPath: "#/properties/items/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key4, allowed: ["objectId", "planName", "issuer", "metalLevel", "planType", "variant", "positions"] }, message: "must NOT have additional properties" };
+                if (vErrors === null) {
+                  vErrors = [err53];
+                } else {
+                  vErrors.push(err53);
+                }
+                errors++;
+              }
+            }
+            if (data22.objectId !== undefined && func3.call(data22, "objectId")) {
+              if (typeof data22.objectId !== "string") {
+                const err54 = { instancePath: instancePath + "/items/" + i5 + "/objectId", schemaPath: "#/properties/items/items/properties/objectId/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err54];
+                } else {
+                  vErrors.push(err54);
+                }
+                errors++;
+              }
+            }
+            if (data22.planName !== undefined && func3.call(data22, "planName")) {
+              if (typeof data22.planName !== "string") {
+                const err55 = { instancePath: instancePath + "/items/" + i5 + "/planName", schemaPath: "#/properties/items/items/properties/planName/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err55];
+                } else {
+                  vErrors.push(err55);
+                }
+                errors++;
+              }
+            }
+            if (data22.issuer !== undefined && func3.call(data22, "issuer")) {
+              if (typeof data22.issuer !== "string") {
+                const err56 = { instancePath: instancePath + "/items/" + i5 + "/issuer", schemaPath: "#/properties/items/items/properties/issuer/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err56];
+                } else {
+                  vErrors.push(err56);
+                }
+                errors++;
+              }
+            }
+            if (data22.metalLevel !== undefined && func3.call(data22, "metalLevel")) {
+              if (typeof data22.metalLevel !== "string") {
+                const err57 = { instancePath: instancePath + "/items/" + i5 + "/metalLevel", schemaPath: "#/properties/items/items/properties/metalLevel/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err57];
+                } else {
+                  vErrors.push(err57);
+                }
+                errors++;
+              }
+            }
+            if (data22.planType !== undefined && func3.call(data22, "planType")) {
+              if (typeof data22.planType !== "string") {
+                const err58 = { instancePath: instancePath + "/items/" + i5 + "/planType", schemaPath: "#/properties/items/items/properties/planType/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err58];
+                } else {
+                  vErrors.push(err58);
+                }
+                errors++;
+              }
+            }
+            if (data22.variant !== undefined && func3.call(data22, "variant")) {
+              if (typeof data22.variant !== "string") {
+                const err59 = { instancePath: instancePath + "/items/" + i5 + "/variant", schemaPath: "#/properties/items/items/properties/variant/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err59];
+                } else {
+                  vErrors.push(err59);
+                }
+                errors++;
+              }
+            }
+            if (data22.positions !== undefined && func3.call(data22, "positions")) {
+              let data29 = data22.positions;
+              if (Array.isArray(data29)) {
+                const len6 = data29.length;
+                for (let i6 = 0;i6 < len6; i6++) {
+                  if (!validate136(data29[i6], { instancePath: instancePath + "/items/" + i5 + "/positions/" + i6, parentData: data29, parentDataProperty: i6, rootData, dynamicAnchors })) {
+                    vErrors = vErrors === null ? validate136.errors : append(vErrors, validate136.errors);
+                    errors = vErrors.length;
+                  }
+                }
+              } else {
+                const err60 = { instancePath: instancePath + "/items/" + i5 + "/positions", schemaPath: "#/properties/items/items/properties/positions/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+                if (vErrors === null) {
+                  vErrors = [err60];
+                } else {
+                  vErrors.push(err60);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err61 = { instancePath: instancePath + "/items/" + i5, schemaPath: "#/properties/items/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            if (vErrors === null) {
+              vErrors = [err61];
+            } else {
+              vErrors.push(err61);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err62 = { instancePath: instancePath + "/items", schemaPath: "#/properties/items/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err62];
+        } else {
+          vErrors.push(err62);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err63 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    if (vErrors === null) {
+      vErrors = [err63];
+    } else {
+      vErrors.push(err63);
+    }
+    errors++;
+  }
+  validate1105.errors = vErrors;
+  return errors === 0;
+}
+validate1105.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1104(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const evaluated0 = validate1104.evaluated;
+  if (evaluated0.dynamicProps) {
+    evaluated0.props = undefined;
+  }
+  if (evaluated0.dynamicItems) {
+    evaluated0.items = undefined;
+  }
+  if (!validate1105(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1105.errors : append(vErrors, validate1105.errors);
+    errors = vErrors.length;
+  }
+  validate1104.errors = vErrors;
+  return errors === 0;
+}
+validate1104.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkMergePatch = validate1108;
+var schema207 = { type: "object", additionalProperties: true, properties: { planType: { type: ["string", "null"] }, creationDate: { type: ["string", "null"] }, planName: { type: ["string", "null"] }, issuer: { type: ["string", "null"] }, planYear: { type: ["integer", "null"] }, validFrom: { type: ["string", "null"] }, validTo: { type: ["string", "null"] }, state: { type: ["string", "null"] }, market: { type: ["string", "null"] }, metalLevel: { type: ["string", "null"] }, documents: { type: ["object", "null"], additionalProperties: { type: ["string", "null"] } }, attributes: { type: ["object", "null"], additionalProperties: { type: ["string", "null"] } }, premiums: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } }, ehbShare: { type: ["number", "null"] }, offeredTo: { type: ["string", "null"] }, birthCost: { type: ["number", "null"] }, diabetesCost: { type: ["number", "null"] }, fractureCost: { type: ["number", "null"] }, planCostShares: { type: ["object", "null"], additionalProperties: true }, linkedPlanServices: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } }, benefits: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } } } };
+function validate1108(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const evaluated0 = validate1108.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -14297,15 +15635,15 @@ function validate1091(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1091.errors = vErrors;
+  validate1108.errors = vErrors;
   return errors === 0;
 }
-validate1091.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkMetrics = validate1092;
-function validate1092(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1108.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkMetrics = validate1109;
+function validate1109(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1092.evaluated;
+  const evaluated0 = validate1109.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -14321,15 +15659,15 @@ function validate1092(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1092.errors = vErrors;
+  validate1109.errors = vErrors;
   return errors === 0;
 }
-validate1092.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkMonthlyPrice = validate1093;
-function validate1093(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1109.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkMonthlyPrice = validate1110;
+function validate1110(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1093.evaluated;
+  const evaluated0 = validate1110.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -14364,15 +15702,15 @@ function validate1093(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1093.errors = vErrors;
+  validate1110.errors = vErrors;
   return errors === 0;
 }
-validate1093.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkNextLink = validate1040;
-function validate1040(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1110.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkNextLink = validate1053;
+function validate1053(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1040.evaluated;
+  const evaluated0 = validate1053.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -14388,15 +15726,15 @@ function validate1040(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1040.errors = vErrors;
+  validate1053.errors = vErrors;
   return errors === 0;
 }
-validate1040.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkObjectId = validate1094;
-function validate1094(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1053.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkObjectId = validate1111;
+function validate1111(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1094.evaluated;
+  const evaluated0 = validate1111.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -14440,15 +15778,15 @@ function validate1094(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1094.errors = vErrors;
+  validate1111.errors = vErrors;
   return errors === 0;
 }
-validate1094.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkOrg = validate1095;
-function validate1095(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1111.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkOrg = validate1112;
+function validate1112(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1095.evaluated;
+  const evaluated0 = validate1112.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -14492,18 +15830,18 @@ function validate1095(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1095.errors = vErrors;
+  validate1112.errors = vErrors;
   return errors === 0;
 }
-validate1095.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkPipeline = validate1096;
-var schema544 = { type: "object", additionalProperties: false, required: ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], properties: { observedAt: { type: "string", format: "date-time" }, store: { type: "object", additionalProperties: false, properties: { id: { type: "string" }, refusal: { type: "string" } } }, generation: { type: "string" }, search: { $ref: "#/$defs/Backlog" }, history: { $ref: "#/$defs/Backlog" }, stream: { type: "object", additionalProperties: false, required: ["entries", "bytes", "limitBytes"], properties: { entries: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, oldestAt: { type: "string", format: "date-time" }, newestAt: { type: "string", format: "date-time" } } }, memory: { type: "object", additionalProperties: false, required: ["usedBytes", "warnings"], properties: { usedBytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, warnings: { type: "array", items: { type: "string" } } } }, durability: { type: "object", additionalProperties: false, required: ["evictionPolicy", "appendOnly", "warnings"], properties: { evictionPolicy: { type: "string" }, appendOnly: { type: "boolean" }, fsync: { type: "string" }, replicas: { type: "object", additionalProperties: false, required: ["required", "known"], properties: { required: { type: "integer", minimum: 0 }, known: { type: "integer", minimum: 0 } } }, warnings: { type: "array", items: { type: "string" } } } }, clock: { type: "object", additionalProperties: false, required: ["offsetSeconds", "warnings"], properties: { offsetSeconds: { type: "number" }, warnings: { type: "array", items: { type: "string" } } } }, settings: { type: "object", additionalProperties: false, required: ["warnings"], properties: { warnings: { type: "array", items: { type: "string" } } } }, rebuild: { type: "object", additionalProperties: false, required: ["rebuildId", "state", "plans", "rejected"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejected: { type: "integer", minimum: 0 } } }, relay: { type: "object", additionalProperties: false, properties: { waiting: { type: "integer", minimum: 0 }, oldestAt: { type: "string", format: "date-time" }, oldestAgeSeconds: { type: "number", minimum: 0 } } }, broker: { type: "object", additionalProperties: false, required: ["observedAt", "queues", "deadLetters"], properties: { observedAt: { type: "string", format: "date-time" }, queues: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "messages"], properties: { name: { type: "string" }, messages: { type: "integer", minimum: 0 } } } }, deadLetters: { type: "integer", minimum: 0 } } }, deadLetters: { type: "object", additionalProperties: false, required: ["stored", "bytes", "redriving"], properties: { stored: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, redriving: { type: "integer", minimum: 0 } } }, pauses: { type: "array", items: { type: "object", additionalProperties: false, required: ["process", "part", "reason", "since", "seenAt"], properties: { process: { type: "string" }, part: { type: "string" }, reason: { type: "string" }, since: { type: "string", format: "date-time" }, seenAt: { type: "string", format: "date-time" } } } }, historyLost: { type: "object", additionalProperties: false, required: ["foundAt", "before"], properties: { foundAt: { type: "string", format: "date-time" }, before: { type: "string", format: "date-time" } } }, drift: { type: "object", additionalProperties: false, required: ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], properties: { observedAt: { type: "string", format: "date-time" }, buckets: { type: "integer", minimum: 0 }, plans: { type: "integer", minimum: 0 }, documents: { type: "integer", minimum: 0 }, behind: { type: "integer", minimum: 0 }, repairs: { type: "integer", minimum: 0 } } } } };
-var schema548 = { type: "string", enum: ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
-var pattern153 = new RegExp("^[0-9]{1,16}$", "u");
-function validate1097(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1112.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkPipeline = validate1113;
+var schema566 = { type: "object", additionalProperties: false, required: ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], properties: { observedAt: { type: "string", format: "date-time" }, store: { type: "object", additionalProperties: false, properties: { id: { type: "string" }, refusal: { type: "string" } } }, generation: { type: "string" }, search: { $ref: "#/$defs/Backlog" }, history: { $ref: "#/$defs/Backlog" }, stream: { type: "object", additionalProperties: false, required: ["entries", "bytes", "limitBytes"], properties: { entries: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, oldestAt: { type: "string", format: "date-time" }, newestAt: { type: "string", format: "date-time" } } }, memory: { type: "object", additionalProperties: false, required: ["usedBytes", "warnings"], properties: { usedBytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, warnings: { type: "array", items: { type: "string" } } } }, durability: { type: "object", additionalProperties: false, required: ["evictionPolicy", "appendOnly", "warnings"], properties: { evictionPolicy: { type: "string" }, appendOnly: { type: "boolean" }, fsync: { type: "string" }, replicas: { type: "object", additionalProperties: false, required: ["required", "known"], properties: { required: { type: "integer", minimum: 0 }, known: { type: "integer", minimum: 0 } } }, warnings: { type: "array", items: { type: "string" } } } }, clock: { type: "object", additionalProperties: false, required: ["offsetSeconds", "warnings"], properties: { offsetSeconds: { type: "number" }, warnings: { type: "array", items: { type: "string" } } } }, settings: { type: "object", additionalProperties: false, required: ["warnings"], properties: { warnings: { type: "array", items: { type: "string" } } } }, rebuild: { type: "object", additionalProperties: false, required: ["rebuildId", "state", "plans", "rejected"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejected: { type: "integer", minimum: 0 } } }, relay: { type: "object", additionalProperties: false, properties: { waiting: { type: "integer", minimum: 0 }, oldestAt: { type: "string", format: "date-time" }, oldestAgeSeconds: { type: "number", minimum: 0 } } }, broker: { type: "object", additionalProperties: false, required: ["observedAt", "queues", "deadLetters"], properties: { observedAt: { type: "string", format: "date-time" }, queues: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "messages"], properties: { name: { type: "string" }, messages: { type: "integer", minimum: 0 } } } }, deadLetters: { type: "integer", minimum: 0 } } }, deadLetters: { type: "object", additionalProperties: false, required: ["stored", "bytes", "redriving"], properties: { stored: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, redriving: { type: "integer", minimum: 0 } } }, pauses: { type: "array", items: { type: "object", additionalProperties: false, required: ["process", "part", "reason", "since", "seenAt"], properties: { process: { type: "string" }, part: { type: "string" }, reason: { type: "string" }, since: { type: "string", format: "date-time" }, seenAt: { type: "string", format: "date-time" } } } }, historyLost: { type: "object", additionalProperties: false, required: ["foundAt", "before"], properties: { foundAt: { type: "string", format: "date-time" }, before: { type: "string", format: "date-time" } } }, drift: { type: "object", additionalProperties: false, required: ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], properties: { observedAt: { type: "string", format: "date-time" }, buckets: { type: "integer", minimum: 0 }, plans: { type: "integer", minimum: 0 }, documents: { type: "integer", minimum: 0 }, behind: { type: "integer", minimum: 0 }, repairs: { type: "integer", minimum: 0 } } } } };
+var schema570 = { type: "string", enum: ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
+var pattern155 = new RegExp("^[0-9]{1,16}$", "u");
+function validate1114(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1097.evaluated;
+  const evaluated0 = validate1114.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -14620,7 +15958,7 @@ function validate1097(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema544.properties, key0)) {
+      if (!func3.call(schema566.properties, key0)) {
         const err12 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["observedAt", "store", "generation", "search", "history", "stream", "memory", "durability", "clock", "settings", "rebuild", "relay", "broker", "deadLetters", "pauses", "historyLost", "drift"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err12];
@@ -15637,7 +16975,7 @@ function validate1097(data, { instancePath = "", parentData, parentDataProperty,
         if (data42.rebuildId !== undefined && func3.call(data42, "rebuildId")) {
           let data43 = data42.rebuildId;
           if (typeof data43 === "string") {
-            if (!pattern153.test(data43)) {
+            if (!pattern155.test(data43)) {
               const err104 = { instancePath: instancePath + "/rebuild/rebuildId", schemaPath: "#/$defs/RebuildId/pattern", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' };
               if (vErrors === null) {
                 vErrors = [err104];
@@ -15668,7 +17006,7 @@ function validate1097(data, { instancePath = "", parentData, parentDataProperty,
             errors++;
           }
           if (!(data44 === "wanted" || data44 === "filling" || data44 === "auditing" || data44 === "swapping" || data44 === "abandoning" || data44 === "ended")) {
-            const err107 = { instancePath: instancePath + "/rebuild/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema548.enum }, message: "must be equal to one of the allowed values" };
+            const err107 = { instancePath: instancePath + "/rebuild/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema570.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err107];
             } else {
@@ -16665,33 +18003,33 @@ function validate1097(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1097.errors = vErrors;
+  validate1114.errors = vErrors;
   return errors === 0;
 }
-validate1097.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1096(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1114.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1113(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1096.evaluated;
+  const evaluated0 = validate1113.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1097(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1097.errors : append(vErrors, validate1097.errors);
+  if (!validate1114(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1114.errors : append(vErrors, validate1114.errors);
     errors = vErrors.length;
   }
-  validate1096.errors = vErrors;
+  validate1113.errors = vErrors;
   return errors === 0;
 }
-validate1096.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkPlaces = validate1099;
-function validate208(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1113.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkPlaces = validate1116;
+function validate217(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate208.evaluated;
+  const evaluated0 = validate217.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -16924,14 +18262,14 @@ function validate208(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate208.errors = vErrors;
+  validate217.errors = vErrors;
   return errors === 0;
 }
-validate208.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1100(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate217.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1117(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1100.evaluated;
+  const evaluated0 = validate1117.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -16989,8 +18327,8 @@ function validate1100(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate208(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate208.errors : append(vErrors, validate208.errors);
+            if (!validate217(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate217.errors : append(vErrors, validate217.errors);
               errors = vErrors.length;
             }
           }
@@ -17036,33 +18374,33 @@ function validate1100(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1100.errors = vErrors;
+  validate1117.errors = vErrors;
   return errors === 0;
 }
-validate1100.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1099(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1117.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1116(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1099.evaluated;
+  const evaluated0 = validate1116.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1100(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1100.errors : append(vErrors, validate1100.errors);
+  if (!validate1117(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1117.errors : append(vErrors, validate1117.errors);
     errors = vErrors.length;
   }
-  validate1099.errors = vErrors;
+  validate1116.errors = vErrors;
   return errors === 0;
 }
-validate1099.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkPlan = validate1103;
-function validate1104(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1116.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkPlan = validate1120;
+function validate1121(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1104.evaluated;
+  const evaluated0 = validate1121.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18216,33 +19554,33 @@ function validate1104(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1104.errors = vErrors;
+  validate1121.errors = vErrors;
   return errors === 0;
 }
-validate1104.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1103(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1121.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1120(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1103.evaluated;
+  const evaluated0 = validate1120.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1104(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1104.errors : append(vErrors, validate1104.errors);
+  if (!validate1121(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1121.errors : append(vErrors, validate1121.errors);
     errors = vErrors.length;
   }
-  validate1103.errors = vErrors;
+  validate1120.errors = vErrors;
   return errors === 0;
 }
-validate1103.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkPlanMerge = validate1110;
-function validate1110(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1120.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkPlanMerge = validate1127;
+function validate1127(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1110.evaluated;
+  const evaluated0 = validate1127.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18258,15 +19596,15 @@ function validate1110(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1110.errors = vErrors;
+  validate1127.errors = vErrors;
   return errors === 0;
 }
-validate1110.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkPlanObject = validate1111;
-function validate1112(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1127.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkPlanObject = validate1128;
+function validate1129(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1112.evaluated;
+  const evaluated0 = validate1129.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18371,38 +19709,38 @@ function validate1112(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
   }
-  validate1112.errors = vErrors;
+  validate1129.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate1112.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate1111(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1129.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate1128(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1111.evaluated;
+  const evaluated0 = validate1128.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1112(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1112.errors : append(vErrors, validate1112.errors);
+  if (!validate1129(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1129.errors : append(vErrors, validate1129.errors);
     errors = vErrors.length;
   } else {
-    var props0 = validate1112.evaluated.props;
+    var props0 = validate1129.evaluated.props;
   }
-  validate1111.errors = vErrors;
+  validate1128.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate1111.evaluated = { dynamicProps: true, dynamicItems: false };
-var checkPlanPage = validate1119;
-var schema451 = { type: "object", additionalProperties: false, required: ["objectId", "_org", "planType", "creationDate", "revision", "etag"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, planType: { type: "string" }, creationDate: { $ref: "#/$defs/CalendarDate" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, planName: { type: "string" }, issuer: { type: "string" }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, state: { type: "string" }, metalLevel: { type: "string" }, deductible: { $ref: "#/$defs/Amount" }, outOfPocketLimit: { $ref: "#/$defs/Amount" }, serviceCopay: { $ref: "#/$defs/Amount" }, coinsurance: { $ref: "#/$defs/Coinsurance" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, premium: { $ref: "#/$defs/Amount" }, yearWithoutCare: { $ref: "#/$defs/Amount" }, yearWithDiabetes: { $ref: "#/$defs/Amount" }, yearAtMost: { $ref: "#/$defs/Amount" }, plan: { $ref: "#/$defs/Plan" }, highlights: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "string" } } } } };
-function validate200(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1128.evaluated = { dynamicProps: true, dynamicItems: false };
+var checkPlanPage = validate1136;
+var schema473 = { type: "object", additionalProperties: false, required: ["objectId", "_org", "planType", "creationDate", "revision", "etag"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, planType: { type: "string" }, creationDate: { $ref: "#/$defs/CalendarDate" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, planName: { type: "string" }, issuer: { type: "string" }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, state: { type: "string" }, metalLevel: { type: "string" }, deductible: { $ref: "#/$defs/Amount" }, outOfPocketLimit: { $ref: "#/$defs/Amount" }, serviceCopay: { $ref: "#/$defs/Amount" }, coinsurance: { $ref: "#/$defs/Coinsurance" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, premium: { $ref: "#/$defs/Amount" }, yearWithoutCare: { $ref: "#/$defs/Amount" }, yearWithDiabetes: { $ref: "#/$defs/Amount" }, yearAtMost: { $ref: "#/$defs/Amount" }, plan: { $ref: "#/$defs/Plan" }, highlights: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "string" } } } } };
+function validate209(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate200.evaluated;
+  const evaluated0 = validate209.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -18465,7 +19803,7 @@ function validate200(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema451.properties, key0)) {
+      if (!func3.call(schema473.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "_org", "planType", "creationDate", "revision", "etag", "planName", "issuer", "planYear", "state", "metalLevel", "deductible", "outOfPocketLimit", "serviceCopay", "coinsurance", "deductibleApplies", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost", "plan", "highlights"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -19102,14 +20440,14 @@ function validate200(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate200.errors = vErrors;
+  validate209.errors = vErrors;
   return errors === 0;
 }
-validate200.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1120(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate209.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1137(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1120.evaluated;
+  const evaluated0 = validate1137.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -19167,8 +20505,8 @@ function validate1120(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate200(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate200.errors : append(vErrors, validate200.errors);
+            if (!validate209(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate209.errors : append(vErrors, validate209.errors);
               errors = vErrors.length;
             }
           }
@@ -20184,33 +21522,33 @@ function validate1120(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1120.errors = vErrors;
+  validate1137.errors = vErrors;
   return errors === 0;
 }
-validate1120.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1119(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1137.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1136(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1119.evaluated;
+  const evaluated0 = validate1136.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1120(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1120.errors : append(vErrors, validate1120.errors);
+  if (!validate1137(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1137.errors : append(vErrors, validate1137.errors);
     errors = vErrors.length;
   }
-  validate1119.errors = vErrors;
+  validate1136.errors = vErrors;
   return errors === 0;
 }
-validate1119.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkPosition = validate1123;
-function validate1123(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1136.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkPosition = validate1140;
+function validate1140(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1123.evaluated;
+  const evaluated0 = validate1140.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -20236,15 +21574,15 @@ function validate1123(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1123.errors = vErrors;
+  validate1140.errors = vErrors;
   return errors === 0;
 }
-validate1123.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkPrefer = validate1041;
-function validate1041(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1140.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkPrefer = validate1054;
+function validate1054(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1041.evaluated;
+  const evaluated0 = validate1054.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -20270,11 +21608,11 @@ function validate1041(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1041.errors = vErrors;
+  validate1054.errors = vErrors;
   return errors === 0;
 }
-validate1041.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkProblem = validate1124;
+validate1054.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkProblem = validate1141;
 var formats0 = require_formats().fullFormats.uri;
 function validate97(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -20391,10 +21729,10 @@ function validate97(data, { instancePath = "", parentData, parentDataProperty, r
   return errors === 0;
 }
 validate97.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1125(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1142(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1125.evaluated;
+  const evaluated0 = validate1142.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -20712,36 +22050,36 @@ function validate1125(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1125.errors = vErrors;
+  validate1142.errors = vErrors;
   return errors === 0;
 }
-validate1125.evaluated = { props: { type: true, title: true, status: true, detail: true, instance: true, owner: true, counties: true, errors: true }, dynamicProps: false, dynamicItems: false };
-function validate1124(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1142.evaluated = { props: { type: true, title: true, status: true, detail: true, instance: true, owner: true, counties: true, errors: true }, dynamicProps: false, dynamicItems: false };
+function validate1141(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1124.evaluated;
+  const evaluated0 = validate1141.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1125(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1125.errors : append(vErrors, validate1125.errors);
+  if (!validate1142(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1142.errors : append(vErrors, validate1142.errors);
     errors = vErrors.length;
   }
-  validate1124.errors = vErrors;
+  validate1141.errors = vErrors;
   return errors === 0;
 }
-validate1124.evaluated = { props: { type: true, title: true, status: true, detail: true, instance: true, owner: true, counties: true, errors: true }, dynamicProps: false, dynamicItems: false };
-var checkQuote = validate1128;
-var schema310 = { type: "object", additionalProperties: false, required: ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], properties: { planYear: { type: "integer", format: "int32" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, state: { type: "string" }, needsZipCode: { type: "boolean" }, subsidy: { $ref: "#/$defs/Subsidy" }, people: { type: "array", items: { type: "object", additionalProperties: false, required: ["program", "isQuoted"], properties: { program: { $ref: "#/$defs/Program" }, isQuoted: { type: "boolean" } } } }, familyTier: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/QuoteItem" } }, total: { type: "integer", format: "int32" }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, leftOutTotal: { type: "integer", format: "int32" }, facets: { type: "object", additionalProperties: false, required: ["metalLevel", "planType", "issuer", "features"], properties: { metalLevel: { $ref: "#/$defs/FacetValues" }, planType: { $ref: "#/$defs/FacetValues" }, issuer: { $ref: "#/$defs/FacetValues" }, features: { $ref: "#/$defs/FacetValues" } } }, careYears: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "label", "care"], properties: { name: { type: "string" }, label: { type: "string" }, care: { type: "array", items: { $ref: "#/$defs/Care" } } } } }, defaultPrices: { type: "array", items: { type: "object", additionalProperties: false, required: ["service", "name", "price"], properties: { service: { type: "string" }, name: { type: "string" }, price: { $ref: "#/$defs/Dollars" } } } }, renewal: { $ref: "#/$defs/Renewal" }, previousPlans: { type: "array", items: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" } } } }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
-var schema269 = { type: "string", enum: ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
-var schema312 = { type: "object", additionalProperties: false, required: ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], properties: { status: { type: "string", enum: ["estimated", "income-too-low", "income-too-high", "other-program", "unknown-year", "unknown-state", "no-benchmark"] }, reason: { type: "string", enum: ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] }, detail: { type: "string" }, credit: { $ref: "#/$defs/Dollars" }, benchmark: { $ref: "#/$defs/Dollars" }, benchmarkPlan: { type: "string" }, silverPlanCount: { type: "integer", format: "int32" }, issuerCount: { type: "integer", format: "int32" }, povertyLine: { $ref: "#/$defs/Dollars" }, povertyPercent: { type: "integer", format: "int32" }, applicablePercentage: { type: "number" }, yearlyContribution: { $ref: "#/$defs/Dollars" }, monthlyContribution: { $ref: "#/$defs/Dollars" }, silverVariant: { type: "string" }, silverVariantLabel: { type: "string" }, steps: { type: "array", items: { type: "object", additionalProperties: false, required: ["text", "source"], properties: { text: { type: "string" }, source: { type: "string" } } } } } };
-function validate160(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1141.evaluated = { props: { type: true, title: true, status: true, detail: true, instance: true, owner: true, counties: true, errors: true }, dynamicProps: false, dynamicItems: false };
+var checkQuote = validate1145;
+var schema330 = { type: "object", additionalProperties: false, required: ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], properties: { planYear: { type: "integer", format: "int32" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, state: { type: "string" }, needsZipCode: { type: "boolean" }, subsidy: { $ref: "#/$defs/Subsidy" }, people: { type: "array", items: { type: "object", additionalProperties: false, required: ["program", "isQuoted"], properties: { program: { $ref: "#/$defs/Program" }, isQuoted: { type: "boolean" } } } }, familyTier: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/QuoteItem" } }, total: { type: "integer", format: "int32" }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, leftOutTotal: { type: "integer", format: "int32" }, facets: { type: "object", additionalProperties: false, required: ["metalLevel", "planType", "issuer", "features"], properties: { metalLevel: { $ref: "#/$defs/FacetValues" }, planType: { $ref: "#/$defs/FacetValues" }, issuer: { $ref: "#/$defs/FacetValues" }, features: { $ref: "#/$defs/FacetValues" } } }, careYears: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "label", "care"], properties: { name: { type: "string" }, label: { type: "string" }, care: { type: "array", items: { $ref: "#/$defs/Care" } } } } }, defaultPrices: { type: "array", items: { type: "object", additionalProperties: false, required: ["service", "name", "price"], properties: { service: { type: "string" }, name: { type: "string" }, price: { $ref: "#/$defs/Dollars" } } } }, renewal: { $ref: "#/$defs/Renewal" }, previousPlans: { type: "array", items: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" } } } }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
+var schema289 = { type: "string", enum: ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
+var schema332 = { type: "object", additionalProperties: false, required: ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], properties: { status: { type: "string", enum: ["estimated", "income-too-low", "income-too-high", "other-program", "unknown-year", "unknown-state", "no-benchmark"] }, reason: { $ref: "#/$defs/NoBenchmarkReason" }, detail: { type: "string" }, credit: { $ref: "#/$defs/Dollars" }, benchmark: { $ref: "#/$defs/Dollars" }, benchmarkPlan: { type: "string" }, silverPlanCount: { type: "integer", format: "int32" }, issuerCount: { type: "integer", format: "int32" }, povertyLine: { $ref: "#/$defs/Dollars" }, povertyPercent: { type: "integer", format: "int32" }, applicablePercentage: { type: "number" }, yearlyContribution: { $ref: "#/$defs/Dollars" }, monthlyContribution: { $ref: "#/$defs/Dollars" }, silverVariant: { type: "string" }, silverVariantLabel: { type: "string" }, steps: { type: "array", items: { type: "object", additionalProperties: false, required: ["text", "source"], properties: { text: { type: "string" }, source: { type: "string" } } } } } };
+function validate169(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate160.evaluated;
+  const evaluated0 = validate169.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -20795,7 +22133,7 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema312.properties, key0)) {
+      if (!func3.call(schema332.properties, key0)) {
         const err5 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["status", "reason", "detail", "credit", "benchmark", "benchmarkPlan", "silverPlanCount", "issuerCount", "povertyLine", "povertyPercent", "applicablePercentage", "yearlyContribution", "monthlyContribution", "silverVariant", "silverVariantLabel", "steps"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err5];
@@ -20817,7 +22155,7 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "estimated" || data0 === "income-too-low" || data0 === "income-too-high" || data0 === "other-program" || data0 === "unknown-year" || data0 === "unknown-state" || data0 === "no-benchmark")) {
-        const err7 = { instancePath: instancePath + "/status", schemaPath: "#/properties/status/enum", keyword: "enum", params: { allowedValues: schema312.properties.status.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/status", schemaPath: "#/properties/status/enum", keyword: "enum", params: { allowedValues: schema332.properties.status.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -20829,7 +22167,7 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.reason !== undefined && func3.call(data, "reason")) {
       let data1 = data.reason;
       if (typeof data1 !== "string") {
-        const err8 = { instancePath: instancePath + "/reason", schemaPath: "#/properties/reason/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        const err8 = { instancePath: instancePath + "/reason", schemaPath: "#/$defs/NoBenchmarkReason/type", keyword: "type", params: { type: "string" }, message: "must be string" };
         if (vErrors === null) {
           vErrors = [err8];
         } else {
@@ -20838,7 +22176,7 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "undeclared-market" || data1 === "missing-plan" || data1 === "no-silver-plan" || data1 === "no-dental-plan" || data1 === "needs-zip-code" || data1 === "unknown-rate" || data1 === "unknown-ehb-share" || data1 === "unknown-child-dental")) {
-        const err9 = { instancePath: instancePath + "/reason", schemaPath: "#/properties/reason/enum", keyword: "enum", params: { allowedValues: schema312.properties.reason.enum }, message: "must be equal to one of the allowed values" };
+        const err9 = { instancePath: instancePath + "/reason", schemaPath: "#/$defs/NoBenchmarkReason/enum", keyword: "enum", params: { allowedValues: schema268.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err9];
         } else {
@@ -21169,15 +22507,15 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate160.errors = vErrors;
+  validate169.errors = vErrors;
   return errors === 0;
 }
-validate160.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema319 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "credit", "netPremium", "isStandardized", "hasAdultDental"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, variant: { type: "string" }, variantLabel: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, careCost: { $ref: "#/$defs/Dollars" }, careCostParts: { type: "object", additionalProperties: false, required: ["deductible", "copay", "coinsurance", "notCovered"], properties: { deductible: { $ref: "#/$defs/Dollars" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { $ref: "#/$defs/Dollars" }, notCovered: { $ref: "#/$defs/Dollars" } } }, yearlyCost: { $ref: "#/$defs/Dollars" }, worstCase: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, deductiblePerPerson: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, drugDeductiblePerPerson: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, outOfPocketLimitPerPerson: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, needsReferral: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, services: { type: "array", items: { type: "object", additionalProperties: false, required: ["service"], properties: { service: { type: "string" }, covered: { type: "boolean" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { type: "number" }, per: { $ref: "#/$defs/Per" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, text: { type: "string" }, limit: { type: "object", additionalProperties: false, required: ["quantity", "unit", "period"], properties: { quantity: { type: "number" }, unit: { type: "string" }, period: { type: "string" } } }, freeVisits: { type: "integer", format: "int32" }, copayVisits: { type: "integer", format: "int32" }, maxCopayDays: { type: "integer", format: "int32" }, maxCoinsurance: { $ref: "#/$defs/Dollars" }, isExcludedFromOutOfPocketLimit: { type: "boolean" } } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
-function validate162(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate169.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema340 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "credit", "netPremium", "isStandardized", "hasAdultDental"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, variant: { type: "string" }, variantLabel: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, careCost: { $ref: "#/$defs/Dollars" }, careCostParts: { type: "object", additionalProperties: false, required: ["deductible", "copay", "coinsurance", "notCovered"], properties: { deductible: { $ref: "#/$defs/Dollars" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { $ref: "#/$defs/Dollars" }, notCovered: { $ref: "#/$defs/Dollars" } } }, yearlyCost: { $ref: "#/$defs/Dollars" }, worstCase: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, deductiblePerPerson: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, drugDeductiblePerPerson: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, outOfPocketLimitPerPerson: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, needsReferral: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, services: { type: "array", items: { type: "object", additionalProperties: false, required: ["service"], properties: { service: { type: "string" }, covered: { type: "boolean" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { type: "number" }, per: { $ref: "#/$defs/Per" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, text: { type: "string" }, limit: { type: "object", additionalProperties: false, required: ["quantity", "unit", "period"], properties: { quantity: { type: "number" }, unit: { type: "string" }, period: { type: "string" } } }, freeVisits: { type: "integer", format: "int32" }, copayVisits: { type: "integer", format: "int32" }, maxCopayDays: { type: "integer", format: "int32" }, maxCoinsurance: { $ref: "#/$defs/Dollars" }, isExcludedFromOutOfPocketLimit: { type: "boolean" } } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
+function validate171(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate162.evaluated;
+  const evaluated0 = validate171.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -21249,7 +22587,7 @@ function validate162(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema319.properties, key0)) {
+      if (!func3.call(schema340.properties, key0)) {
         const err7 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "planName", "issuer", "metalLevel", "planType", "variant", "variantLabel", "premium", "credit", "netPremium", "careCost", "careCostParts", "yearlyCost", "worstCase", "deductible", "deductiblePerPerson", "drugDeductible", "drugDeductiblePerPerson", "outOfPocketLimit", "outOfPocketLimitPerPerson", "isHsaEligible", "isStandardized", "needsReferral", "hasChildDental", "hasAdultDental", "documents", "services", "notes"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err7];
@@ -21923,7 +23261,7 @@ function validate162(data, { instancePath = "", parentData, parentDataProperty, 
               errors++;
             }
             for (const key4 of Object.keys(data32)) {
-              if (!func3.call(schema319.properties.services.items.properties, key4)) {
+              if (!func3.call(schema340.properties.services.items.properties, key4)) {
                 const err69 = { instancePath: instancePath + "/services/" + i0, schemaPath: "#/properties/services/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key4, allowed: ["service", "covered", "copay", "coinsurance", "per", "deductibleApplies", "text", "limit", "freeVisits", "copayVisits", "maxCopayDays", "maxCoinsurance", "isExcludedFromOutOfPocketLimit"] }, message: "must NOT have additional properties" };
                 if (vErrors === null) {
                   vErrors = [err69];
@@ -22336,14 +23674,14 @@ function validate162(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate162.errors = vErrors;
+  validate171.errors = vErrors;
   return errors === 0;
 }
-validate162.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate137(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate171.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate146(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate137.evaluated;
+  const evaluated0 = validate146.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -22506,15 +23844,15 @@ function validate137(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate137.errors = vErrors;
+  validate146.errors = vErrors;
   return errors === 0;
 }
-validate137.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema347 = { type: "object", additionalProperties: false, required: ["status", "detail", "previous", "notes"], properties: { status: { type: "string", enum: ["same-plan", "other-plan", "other-insurer", "unknown-premium", "ended", "not-stored", "not-offered", "needs-zip-code", "ambiguous"] }, detail: { type: "string" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, previous: { type: "object", additionalProperties: false, required: ["planYear", "objectId"], properties: { planYear: { type: "integer", format: "int32" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, subsidy: { $ref: "#/$defs/Subsidy" } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
-function validate165(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate146.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema368 = { type: "object", additionalProperties: false, required: ["status", "detail", "previous", "notes"], properties: { status: { type: "string", enum: ["same-plan", "other-plan", "other-insurer", "unknown-premium", "ended", "not-stored", "not-offered", "needs-zip-code", "ambiguous"] }, detail: { type: "string" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, previous: { type: "object", additionalProperties: false, required: ["planYear", "objectId"], properties: { planYear: { type: "integer", format: "int32" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, subsidy: { $ref: "#/$defs/Subsidy" } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
+function validate174(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate165.evaluated;
+  const evaluated0 = validate174.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -22559,7 +23897,7 @@ function validate165(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema347.properties, key0)) {
+      if (!func3.call(schema368.properties, key0)) {
         const err4 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["status", "detail", "objectId", "planName", "issuer", "premium", "credit", "netPremium", "previous", "notes"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err4];
@@ -22581,7 +23919,7 @@ function validate165(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "same-plan" || data0 === "other-plan" || data0 === "other-insurer" || data0 === "unknown-premium" || data0 === "ended" || data0 === "not-stored" || data0 === "not-offered" || data0 === "needs-zip-code" || data0 === "ambiguous")) {
-        const err6 = { instancePath: instancePath + "/status", schemaPath: "#/properties/status/enum", keyword: "enum", params: { allowedValues: schema347.properties.status.enum }, message: "must be equal to one of the allowed values" };
+        const err6 = { instancePath: instancePath + "/status", schemaPath: "#/properties/status/enum", keyword: "enum", params: { allowedValues: schema368.properties.status.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err6];
         } else {
@@ -22855,8 +24193,8 @@ function validate165(data, { instancePath = "", parentData, parentDataProperty, 
           }
         }
         if (data8.subsidy !== undefined && func3.call(data8, "subsidy")) {
-          if (!validate160(data8.subsidy, { instancePath: instancePath + "/previous/subsidy", parentData: data8, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate160.errors : append(vErrors, validate160.errors);
+          if (!validate169(data8.subsidy, { instancePath: instancePath + "/previous/subsidy", parentData: data8, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate169.errors : append(vErrors, validate169.errors);
             errors = vErrors.length;
           }
         }
@@ -22957,14 +24295,14 @@ function validate165(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate165.errors = vErrors;
+  validate174.errors = vErrors;
   return errors === 0;
 }
-validate165.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1129(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate174.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1146(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1129.evaluated;
+  const evaluated0 = validate1146.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -23081,7 +24419,7 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema310.properties, key0)) {
+      if (!func3.call(schema330.properties, key0)) {
         const err12 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planYear", "county", "countyName", "state", "needsZipCode", "subsidy", "people", "familyTier", "items", "total", "leftOut", "leftOutTotal", "facets", "careYears", "defaultPrices", "renewal", "previousPlans", "assumptions", "disclaimer"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err12];
@@ -23188,8 +24526,8 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.subsidy !== undefined && func3.call(data, "subsidy")) {
-      if (!validate160(data.subsidy, { instancePath: instancePath + "/subsidy", parentData: data, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate160.errors : append(vErrors, validate160.errors);
+      if (!validate169(data.subsidy, { instancePath: instancePath + "/subsidy", parentData: data, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate169.errors : append(vErrors, validate169.errors);
         errors = vErrors.length;
       }
     }
@@ -23241,7 +24579,7 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
                 errors++;
               }
               if (!(data8 === "none" || data8 === "medicaid" || data8 === "medicaid-or-chip" || data8 === "medicare" || data8 === "state-program")) {
-                const err26 = { instancePath: instancePath + "/people/" + i0 + "/program", schemaPath: "#/$defs/Program/enum", keyword: "enum", params: { allowedValues: schema269.enum }, message: "must be equal to one of the allowed values" };
+                const err26 = { instancePath: instancePath + "/people/" + i0 + "/program", schemaPath: "#/$defs/Program/enum", keyword: "enum", params: { allowedValues: schema289.enum }, message: "must be equal to one of the allowed values" };
                 if (vErrors === null) {
                   vErrors = [err26];
                 } else {
@@ -23297,8 +24635,8 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data11)) {
         const len1 = data11.length;
         for (let i1 = 0;i1 < len1; i1++) {
-          if (!validate162(data11[i1], { instancePath: instancePath + "/items/" + i1, parentData: data11, parentDataProperty: i1, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate162.errors : append(vErrors, validate162.errors);
+          if (!validate171(data11[i1], { instancePath: instancePath + "/items/" + i1, parentData: data11, parentDataProperty: i1, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate171.errors : append(vErrors, validate171.errors);
             errors = vErrors.length;
           }
         }
@@ -23441,7 +24779,7 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
                   errors++;
                 }
                 if (!(data19 === "needs-zip-code" || data19 === "unknown-rate" || data19 === "no-family-tier" || data19 === "missing-variant")) {
-                  const err42 = { instancePath: instancePath + "/leftOut/" + i2 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/enum", keyword: "enum", params: { allowedValues: schema310.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" };
+                  const err42 = { instancePath: instancePath + "/leftOut/" + i2 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/enum", keyword: "enum", params: { allowedValues: schema330.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" };
                   if (vErrors === null) {
                     vErrors = [err42];
                   } else {
@@ -24200,8 +25538,8 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
               if (Array.isArray(data42)) {
                 const len8 = data42.length;
                 for (let i8 = 0;i8 < len8; i8++) {
-                  if (!validate137(data42[i8], { instancePath: instancePath + "/careYears/" + i7 + "/care/" + i8, parentData: data42, parentDataProperty: i8, rootData, dynamicAnchors })) {
-                    vErrors = vErrors === null ? validate137.errors : append(vErrors, validate137.errors);
+                  if (!validate146(data42[i8], { instancePath: instancePath + "/careYears/" + i7 + "/care/" + i8, parentData: data42, parentDataProperty: i8, rootData, dynamicAnchors })) {
+                    vErrors = vErrors === null ? validate146.errors : append(vErrors, validate146.errors);
                     errors = vErrors.length;
                   }
                 }
@@ -24345,8 +25683,8 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.renewal !== undefined && func3.call(data, "renewal")) {
-      if (!validate165(data.renewal, { instancePath: instancePath + "/renewal", parentData: data, parentDataProperty: "renewal", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate165.errors : append(vErrors, validate165.errors);
+      if (!validate174(data.renewal, { instancePath: instancePath + "/renewal", parentData: data, parentDataProperty: "renewal", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate174.errors : append(vErrors, validate174.errors);
         errors = vErrors.length;
       }
     }
@@ -24539,36 +25877,36 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1129.errors = vErrors;
+  validate1146.errors = vErrors;
   return errors === 0;
 }
-validate1129.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1128(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1146.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1145(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1128.evaluated;
+  const evaluated0 = validate1145.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1129(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1129.errors : append(vErrors, validate1129.errors);
+  if (!validate1146(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1146.errors : append(vErrors, validate1146.errors);
     errors = vErrors.length;
   }
-  validate1128.errors = vErrors;
+  validate1145.errors = vErrors;
   return errors === 0;
 }
-validate1128.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkQuoteRequest = validate1135;
-var schema264 = { type: "object", additionalProperties: false, required: ["people"], properties: { planYear: { type: "integer", minimum: 1900, maximum: 2999 }, effectiveDate: { $ref: "#/$defs/Day" }, county: { $ref: "#/$defs/County" }, zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, org: { $ref: "#/$defs/Org" }, income: { type: "number", minimum: 0, maximum: 1e8 }, householdSize: { type: "integer", minimum: 1, maximum: 50 }, people: { type: "array", minItems: 1, maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/QuotePerson" } } }, benchmark: { $ref: "#/$defs/MonthlyPrice" }, credit: { $ref: "#/$defs/MonthlyPrice" }, currentPlan: { $ref: "#/$defs/ObjectId" }, previousIncome: { type: "number", minimum: 0, maximum: 1e8 }, hasCatastrophicExemption: { type: "boolean" }, coverage: { type: "string", enum: ["medical", "dental"] }, market: { type: "string", enum: ["individual", "small-group"] }, exchange: { type: "string", enum: ["on", "off", "any"] }, filter: { $ref: "#/$defs/QuoteFilter" }, services: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ServiceCode" } } }, sort: { type: "string", enum: ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit"] }, offset: { type: "integer", minimum: 0, maximum: 1e5 }, limit: { type: "integer", minimum: 0, maximum: 200 }, include: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "string", enum: ["facets", "careYears", "previousPlans"] } } } } };
-var schema268 = { type: "object", additionalProperties: false, required: ["age"], properties: { age: { type: "integer", minimum: 0, maximum: 120 }, usesTobacco: { type: "boolean" }, isTribalMember: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] }, program: { $ref: "#/$defs/Program" }, careYear: { $ref: "#/$defs/CareYearName" }, care: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { $ref: "#/$defs/Care" } } } } };
-var schema270 = { type: "string", enum: ["low", "medium", "high", "diabetes", "birth"] };
-function validate136(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1145.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkQuoteRequest = validate1152;
+var schema284 = { type: "object", additionalProperties: false, required: ["people"], properties: { planYear: { type: "integer", minimum: 1900, maximum: 2999 }, effectiveDate: { $ref: "#/$defs/Day" }, county: { $ref: "#/$defs/County" }, zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, org: { $ref: "#/$defs/Org" }, income: { type: "number", minimum: 0, maximum: 1e8 }, householdSize: { type: "integer", minimum: 1, maximum: 50 }, people: { type: "array", minItems: 1, maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/QuotePerson" } } }, benchmark: { $ref: "#/$defs/MonthlyPrice" }, credit: { $ref: "#/$defs/MonthlyPrice" }, currentPlan: { $ref: "#/$defs/ObjectId" }, previousIncome: { type: "number", minimum: 0, maximum: 1e8 }, hasCatastrophicExemption: { type: "boolean" }, coverage: { type: "string", enum: ["medical", "dental"] }, market: { type: "string", enum: ["individual", "small-group"] }, exchange: { type: "string", enum: ["on", "off", "any"] }, filter: { $ref: "#/$defs/QuoteFilter" }, services: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ServiceCode" } } }, sort: { type: "string", enum: ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit"] }, offset: { type: "integer", minimum: 0, maximum: 1e5 }, limit: { type: "integer", minimum: 0, maximum: 200 }, include: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "string", enum: ["facets", "careYears", "previousPlans"] } } } } };
+var schema288 = { type: "object", additionalProperties: false, required: ["age"], properties: { age: { type: "integer", minimum: 0, maximum: 120 }, usesTobacco: { type: "boolean" }, isTribalMember: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] }, program: { $ref: "#/$defs/Program" }, careYear: { $ref: "#/$defs/CareYearName" }, care: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { $ref: "#/$defs/Care" } } } } };
+var schema290 = { type: "string", enum: ["low", "medium", "high", "diabetes", "birth"] };
+function validate145(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate136.evaluated;
+  const evaluated0 = validate145.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -24662,7 +26000,7 @@ function validate136(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data3 === "self" || data3 === "spouse" || data3 === "dependent")) {
-        const err8 = { instancePath: instancePath + "/relationship", schemaPath: "#/properties/relationship/enum", keyword: "enum", params: { allowedValues: schema268.properties.relationship.enum }, message: "must be equal to one of the allowed values" };
+        const err8 = { instancePath: instancePath + "/relationship", schemaPath: "#/properties/relationship/enum", keyword: "enum", params: { allowedValues: schema288.properties.relationship.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err8];
         } else {
@@ -24683,7 +26021,7 @@ function validate136(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data4 === "none" || data4 === "medicaid" || data4 === "medicaid-or-chip" || data4 === "medicare" || data4 === "state-program")) {
-        const err10 = { instancePath: instancePath + "/program", schemaPath: "#/$defs/Program/enum", keyword: "enum", params: { allowedValues: schema269.enum }, message: "must be equal to one of the allowed values" };
+        const err10 = { instancePath: instancePath + "/program", schemaPath: "#/$defs/Program/enum", keyword: "enum", params: { allowedValues: schema289.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err10];
         } else {
@@ -24704,7 +26042,7 @@ function validate136(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data5 === "low" || data5 === "medium" || data5 === "high" || data5 === "diabetes" || data5 === "birth")) {
-        const err12 = { instancePath: instancePath + "/careYear", schemaPath: "#/$defs/CareYearName/enum", keyword: "enum", params: { allowedValues: schema270.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/careYear", schemaPath: "#/$defs/CareYearName/enum", keyword: "enum", params: { allowedValues: schema290.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -24743,8 +26081,8 @@ function validate136(data, { instancePath = "", parentData, parentDataProperty, 
         if (Array.isArray(data6)) {
           const len0 = data6.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate137(data6[i0], { instancePath: instancePath + "/care/" + i0, parentData: data6, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate137.errors : append(vErrors, validate137.errors);
+            if (!validate146(data6[i0], { instancePath: instancePath + "/care/" + i0, parentData: data6, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate146.errors : append(vErrors, validate146.errors);
               errors = vErrors.length;
             }
           }
@@ -24790,14 +26128,14 @@ function validate136(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate136.errors = vErrors;
+  validate145.errors = vErrors;
   return errors === 0;
 }
-validate136.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1136(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate145.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1153(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1136.evaluated;
+  const evaluated0 = validate1153.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -24815,7 +26153,7 @@ function validate1136(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema264.properties, key0)) {
+      if (!func3.call(schema284.properties, key0)) {
         const err1 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planYear", "effectiveDate", "county", "zipCode", "org", "income", "householdSize", "people", "benchmark", "credit", "currentPlan", "previousIncome", "hasCatastrophicExemption", "coverage", "market", "exchange", "filter", "services", "sort", "offset", "limit", "include"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err1];
@@ -25092,8 +26430,8 @@ function validate1136(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data7)) {
           const len0 = data7.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate136(data7[i0], { instancePath: instancePath + "/people/" + i0, parentData: data7, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate136.errors : append(vErrors, validate136.errors);
+            if (!validate145(data7[i0], { instancePath: instancePath + "/people/" + i0, parentData: data7, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate145.errors : append(vErrors, validate145.errors);
               errors = vErrors.length;
             }
           }
@@ -25295,7 +26633,7 @@ function validate1136(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data14 === "medical" || data14 === "dental")) {
-        const err45 = { instancePath: instancePath + "/coverage", schemaPath: "#/properties/coverage/enum", keyword: "enum", params: { allowedValues: schema264.properties.coverage.enum }, message: "must be equal to one of the allowed values" };
+        const err45 = { instancePath: instancePath + "/coverage", schemaPath: "#/properties/coverage/enum", keyword: "enum", params: { allowedValues: schema284.properties.coverage.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err45];
         } else {
@@ -25316,7 +26654,7 @@ function validate1136(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data15 === "individual" || data15 === "small-group")) {
-        const err47 = { instancePath: instancePath + "/market", schemaPath: "#/properties/market/enum", keyword: "enum", params: { allowedValues: schema264.properties.market.enum }, message: "must be equal to one of the allowed values" };
+        const err47 = { instancePath: instancePath + "/market", schemaPath: "#/properties/market/enum", keyword: "enum", params: { allowedValues: schema284.properties.market.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err47];
         } else {
@@ -25337,7 +26675,7 @@ function validate1136(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data16 === "on" || data16 === "off" || data16 === "any")) {
-        const err49 = { instancePath: instancePath + "/exchange", schemaPath: "#/properties/exchange/enum", keyword: "enum", params: { allowedValues: schema264.properties.exchange.enum }, message: "must be equal to one of the allowed values" };
+        const err49 = { instancePath: instancePath + "/exchange", schemaPath: "#/properties/exchange/enum", keyword: "enum", params: { allowedValues: schema284.properties.exchange.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err49];
         } else {
@@ -25347,8 +26685,8 @@ function validate1136(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate140(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate140.errors : append(vErrors, validate140.errors);
+      if (!validate149(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate149.errors : append(vErrors, validate149.errors);
         errors = vErrors.length;
       }
     }
@@ -25457,7 +26795,7 @@ function validate1136(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data20 === "netPremium" || data20 === "premium" || data20 === "yearlyCost" || data20 === "worstCase" || data20 === "deductible" || data20 === "outOfPocketLimit")) {
-        const err58 = { instancePath: instancePath + "/sort", schemaPath: "#/properties/sort/enum", keyword: "enum", params: { allowedValues: schema264.properties.sort.enum }, message: "must be equal to one of the allowed values" };
+        const err58 = { instancePath: instancePath + "/sort", schemaPath: "#/properties/sort/enum", keyword: "enum", params: { allowedValues: schema284.properties.sort.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err58];
         } else {
@@ -25571,7 +26909,7 @@ function validate1136(data, { instancePath = "", parentData, parentDataProperty,
               errors++;
             }
             if (!(data24 === "facets" || data24 === "careYears" || data24 === "previousPlans")) {
-              const err67 = { instancePath: instancePath + "/include/" + i2, schemaPath: "#/properties/include/else/items/enum", keyword: "enum", params: { allowedValues: schema264.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" };
+              const err67 = { instancePath: instancePath + "/include/" + i2, schemaPath: "#/properties/include/else/items/enum", keyword: "enum", params: { allowedValues: schema284.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" };
               if (vErrors === null) {
                 vErrors = [err67];
               } else {
@@ -25622,34 +26960,34 @@ function validate1136(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1136.errors = vErrors;
+  validate1153.errors = vErrors;
   return errors === 0;
 }
-validate1136.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1135(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1153.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1152(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1135.evaluated;
+  const evaluated0 = validate1152.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1136(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1136.errors : append(vErrors, validate1136.errors);
+  if (!validate1153(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1153.errors : append(vErrors, validate1153.errors);
     errors = vErrors.length;
   }
-  validate1135.errors = vErrors;
+  validate1152.errors = vErrors;
   return errors === 0;
 }
-validate1135.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkRebuild = validate1140;
-var schema557 = { type: "object", additionalProperties: false, required: ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, generation: { type: "string" }, mapping: { type: "string" }, startedBy: { $ref: "#/$defs/Actor" }, requestedAt: { type: "string", format: "date-time" }, beganAt: { type: "string", format: "date-time" }, endedAt: { type: "string", format: "date-time" }, outcome: { type: "string", enum: ["finished", "failed", "abandoned"] }, reason: { type: "string" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejections: { type: "object", additionalProperties: false, required: ["count", "isComplete", "items"], properties: { count: { type: "integer", minimum: 0 }, isComplete: { type: "boolean" }, items: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "revision", "reason"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, reason: { type: "string" } } } } } } } } };
-function validate1141(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1152.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkRebuild = validate1157;
+var schema579 = { type: "object", additionalProperties: false, required: ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, generation: { type: "string" }, mapping: { type: "string" }, startedBy: { $ref: "#/$defs/Actor" }, requestedAt: { type: "string", format: "date-time" }, beganAt: { type: "string", format: "date-time" }, endedAt: { type: "string", format: "date-time" }, outcome: { type: "string", enum: ["finished", "failed", "abandoned"] }, reason: { type: "string" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejections: { type: "object", additionalProperties: false, required: ["count", "isComplete", "items"], properties: { count: { type: "integer", minimum: 0 }, isComplete: { type: "boolean" }, items: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "revision", "reason"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, reason: { type: "string" } } } } } } } } };
+function validate1158(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1141.evaluated;
+  const evaluated0 = validate1158.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -25721,7 +27059,7 @@ function validate1141(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema557.properties, key0)) {
+      if (!func3.call(schema579.properties, key0)) {
         const err7 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["rebuildId", "state", "generation", "mapping", "startedBy", "requestedAt", "beganAt", "endedAt", "outcome", "reason", "plans", "rejections"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err7];
@@ -25734,7 +27072,7 @@ function validate1141(data, { instancePath = "", parentData, parentDataProperty,
     if (data.rebuildId !== undefined && func3.call(data, "rebuildId")) {
       let data0 = data.rebuildId;
       if (typeof data0 === "string") {
-        if (!pattern153.test(data0)) {
+        if (!pattern155.test(data0)) {
           const err8 = { instancePath: instancePath + "/rebuildId", schemaPath: "#/$defs/RebuildId/pattern", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' };
           if (vErrors === null) {
             vErrors = [err8];
@@ -25765,7 +27103,7 @@ function validate1141(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "wanted" || data1 === "filling" || data1 === "auditing" || data1 === "swapping" || data1 === "abandoning" || data1 === "ended")) {
-        const err11 = { instancePath: instancePath + "/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema548.enum }, message: "must be equal to one of the allowed values" };
+        const err11 = { instancePath: instancePath + "/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema570.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -25885,7 +27223,7 @@ function validate1141(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data8 === "finished" || data8 === "failed" || data8 === "abandoned")) {
-        const err22 = { instancePath: instancePath + "/outcome", schemaPath: "#/properties/outcome/enum", keyword: "enum", params: { allowedValues: schema557.properties.outcome.enum }, message: "must be equal to one of the allowed values" };
+        const err22 = { instancePath: instancePath + "/outcome", schemaPath: "#/properties/outcome/enum", keyword: "enum", params: { allowedValues: schema579.properties.outcome.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err22];
         } else {
@@ -26283,33 +27621,33 @@ function validate1141(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1141.errors = vErrors;
+  validate1158.errors = vErrors;
   return errors === 0;
 }
-validate1141.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1140(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1158.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1157(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1140.evaluated;
+  const evaluated0 = validate1157.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1141(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1141.errors : append(vErrors, validate1141.errors);
+  if (!validate1158(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1158.errors : append(vErrors, validate1158.errors);
     errors = vErrors.length;
   }
-  validate1140.errors = vErrors;
+  validate1157.errors = vErrors;
   return errors === 0;
 }
-validate1140.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkRebuildId = validate1143;
-function validate1143(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1157.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkRebuildId = validate1160;
+function validate1160(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1143.evaluated;
+  const evaluated0 = validate1160.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -26317,7 +27655,7 @@ function validate1143(data, { instancePath = "", parentData, parentDataProperty,
     evaluated0.items = undefined;
   }
   if (typeof data === "string") {
-    if (!pattern153.test(data)) {
+    if (!pattern155.test(data)) {
       const err0 = { instancePath, schemaPath: "components#/$defs/RebuildId/pattern", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' };
       if (vErrors === null) {
         vErrors = [err0];
@@ -26335,15 +27673,15 @@ function validate1143(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1143.errors = vErrors;
+  validate1160.errors = vErrors;
   return errors === 0;
 }
-validate1143.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkRedriveCount = validate1144;
-function validate1144(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1160.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkRedriveCount = validate1161;
+function validate1161(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1144.evaluated;
+  const evaluated0 = validate1161.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -26403,15 +27741,15 @@ function validate1144(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1144.errors = vErrors;
+  validate1161.errors = vErrors;
   return errors === 0;
 }
-validate1144.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkRetryAfter = validate1042;
-function validate1042(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1161.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkRetryAfter = validate1055;
+function validate1055(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1042.evaluated;
+  const evaluated0 = validate1055.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -26438,16 +27776,16 @@ function validate1042(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1042.errors = vErrors;
+  validate1055.errors = vErrors;
   return errors === 0;
 }
-validate1042.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkRevision = validate1145;
-var schema506 = { type: "string", enum: ["create", "replace", "patch", "delete", "repair"] };
-function validate1146(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1055.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkRevision = validate1162;
+var schema528 = { type: "string", enum: ["create", "replace", "patch", "delete", "repair"] };
+function validate1163(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1146.evaluated;
+  const evaluated0 = validate1163.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -26564,7 +27902,7 @@ function validate1146(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        const err11 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema506.enum }, message: "must be equal to one of the allowed values" };
+        const err11 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema528.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -26731,33 +28069,33 @@ function validate1146(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1146.errors = vErrors;
+  validate1163.errors = vErrors;
   return errors === 0;
 }
-validate1146.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1145(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1163.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1162(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1145.evaluated;
+  const evaluated0 = validate1162.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1146(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1146.errors : append(vErrors, validate1146.errors);
+  if (!validate1163(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1163.errors : append(vErrors, validate1163.errors);
     errors = vErrors.length;
   }
-  validate1145.errors = vErrors;
+  validate1162.errors = vErrors;
   return errors === 0;
 }
-validate1145.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkRevisionNumber = validate1149;
-function validate1149(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1162.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkRevisionNumber = validate1166;
+function validate1166(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1149.evaluated;
+  const evaluated0 = validate1166.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -26793,15 +28131,15 @@ function validate1149(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1149.errors = vErrors;
+  validate1166.errors = vErrors;
   return errors === 0;
 }
-validate1149.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkRevisionPage = validate1150;
-function validate221(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1166.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkRevisionPage = validate1167;
+function validate230(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate221.evaluated;
+  const evaluated0 = validate230.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -26909,7 +28247,7 @@ function validate221(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        const err10 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema506.enum }, message: "must be equal to one of the allowed values" };
+        const err10 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema528.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err10];
         } else {
@@ -27017,14 +28355,14 @@ function validate221(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate221.errors = vErrors;
+  validate230.errors = vErrors;
   return errors === 0;
 }
-validate221.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1151(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate230.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1168(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1151.evaluated;
+  const evaluated0 = validate1168.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27082,8 +28420,8 @@ function validate1151(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate221(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate221.errors : append(vErrors, validate221.errors);
+            if (!validate230(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate230.errors : append(vErrors, validate230.errors);
               errors = vErrors.length;
             }
           }
@@ -27140,36 +28478,36 @@ function validate1151(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1151.errors = vErrors;
+  validate1168.errors = vErrors;
   return errors === 0;
 }
-validate1151.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1150(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1168.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1167(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1150.evaluated;
+  const evaluated0 = validate1167.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1151(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1151.errors : append(vErrors, validate1151.errors);
+  if (!validate1168(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1168.errors : append(vErrors, validate1168.errors);
     errors = vErrors.length;
   }
-  validate1150.errors = vErrors;
+  validate1167.errors = vErrors;
   return errors === 0;
 }
-validate1150.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkSearchRequest = validate1154;
-var schema620 = { type: "object", additionalProperties: false, properties: { query: { $ref: "#/$defs/SearchQuery" }, size: { type: "integer", minimum: 0, maximum: 100 }, sort: { $ref: "#/$defs/SearchSort" }, aggs: { $ref: "#/$defs/SearchAggregations" }, highlight: { $ref: "#/$defs/SearchHighlight" }, _source: { $ref: "#/$defs/SearchSource" }, track_total_hits: { anyOf: [{ title: "a boolean", type: "boolean" }, { title: "an integer from 1 to 100000", type: "integer", minimum: 1, maximum: 1e5 }] }, paged: { type: "boolean" }, cursor: { type: "string", minLength: 1, maxLength: 32768 } } };
-var schema621 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { match: { $ref: "#/$defs/MatchClause" }, match_phrase: { $ref: "#/$defs/MatchPhraseClause" }, multi_match: { $ref: "#/$defs/MultiMatchClause" }, term: { $ref: "#/$defs/TermClause" }, terms: { $ref: "#/$defs/TermsClause" }, range: { $ref: "#/$defs/RangeClause" }, exists: { $ref: "#/$defs/ExistsClause" }, prefix: { $ref: "#/$defs/PrefixClause" }, ids: { $ref: "#/$defs/IdsClause" }, bool: { $ref: "#/$defs/BoolClause" }, has_child: { $ref: "#/$defs/HasChildClause" }, has_parent: { $ref: "#/$defs/HasParentClause" }, parent_id: { $ref: "#/$defs/ParentIdClause" }, match_all: { $ref: "#/$defs/MatchAllClause" } } };
-var schema622 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/MatchWhole" }, planId: { $ref: "#/$defs/MatchWhole" }, _org: { $ref: "#/$defs/MatchWhole" }, objectId: { $ref: "#/$defs/MatchWhole" }, objectType: { $ref: "#/$defs/MatchWhole" }, planType: { $ref: "#/$defs/MatchWhole" }, creationDate: { $ref: "#/$defs/MatchDate" }, planName: { $ref: "#/$defs/MatchWords" }, "planName.keyword": { $ref: "#/$defs/MatchWhole" }, issuer: { $ref: "#/$defs/MatchWhole" }, planYear: { $ref: "#/$defs/MatchNumber" }, validFrom: { $ref: "#/$defs/MatchDate" }, validTo: { $ref: "#/$defs/MatchDate" }, state: { $ref: "#/$defs/MatchWhole" }, market: { $ref: "#/$defs/MatchWhole" }, metalLevel: { $ref: "#/$defs/MatchWhole" }, birthCost: { $ref: "#/$defs/MatchNumber" }, diabetesCost: { $ref: "#/$defs/MatchNumber" }, fractureCost: { $ref: "#/$defs/MatchNumber" }, deductible: { $ref: "#/$defs/MatchNumber" }, copay: { $ref: "#/$defs/MatchNumber" }, familyDeductible: { $ref: "#/$defs/MatchNumber" }, drugDeductible: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductible: { $ref: "#/$defs/MatchNumber" }, outOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/MatchNumber" }, name: { $ref: "#/$defs/MatchWords" }, "name.keyword": { $ref: "#/$defs/MatchWhole" }, code: { $ref: "#/$defs/MatchWhole" }, covered: { $ref: "#/$defs/MatchFlag" }, coinsurance: { $ref: "#/$defs/MatchNumber" }, deductibleApplies: { $ref: "#/$defs/MatchWhole" } } };
-function validate292(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1167.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkSearchRequest = validate1171;
+var schema642 = { type: "object", additionalProperties: false, properties: { query: { $ref: "#/$defs/SearchQuery" }, size: { type: "integer", minimum: 0, maximum: 100 }, sort: { $ref: "#/$defs/SearchSort" }, aggs: { $ref: "#/$defs/SearchAggregations" }, highlight: { $ref: "#/$defs/SearchHighlight" }, _source: { $ref: "#/$defs/SearchSource" }, track_total_hits: { anyOf: [{ title: "a boolean", type: "boolean" }, { title: "an integer from 1 to 100000", type: "integer", minimum: 1, maximum: 1e5 }] }, paged: { type: "boolean" }, cursor: { type: "string", minLength: 1, maxLength: 32768 } } };
+var schema643 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { match: { $ref: "#/$defs/MatchClause" }, match_phrase: { $ref: "#/$defs/MatchPhraseClause" }, multi_match: { $ref: "#/$defs/MultiMatchClause" }, term: { $ref: "#/$defs/TermClause" }, terms: { $ref: "#/$defs/TermsClause" }, range: { $ref: "#/$defs/RangeClause" }, exists: { $ref: "#/$defs/ExistsClause" }, prefix: { $ref: "#/$defs/PrefixClause" }, ids: { $ref: "#/$defs/IdsClause" }, bool: { $ref: "#/$defs/BoolClause" }, has_child: { $ref: "#/$defs/HasChildClause" }, has_parent: { $ref: "#/$defs/HasParentClause" }, parent_id: { $ref: "#/$defs/ParentIdClause" }, match_all: { $ref: "#/$defs/MatchAllClause" } } };
+var schema644 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/MatchWhole" }, planId: { $ref: "#/$defs/MatchWhole" }, _org: { $ref: "#/$defs/MatchWhole" }, objectId: { $ref: "#/$defs/MatchWhole" }, objectType: { $ref: "#/$defs/MatchWhole" }, planType: { $ref: "#/$defs/MatchWhole" }, creationDate: { $ref: "#/$defs/MatchDate" }, planName: { $ref: "#/$defs/MatchWords" }, "planName.keyword": { $ref: "#/$defs/MatchWhole" }, issuer: { $ref: "#/$defs/MatchWhole" }, planYear: { $ref: "#/$defs/MatchNumber" }, validFrom: { $ref: "#/$defs/MatchDate" }, validTo: { $ref: "#/$defs/MatchDate" }, state: { $ref: "#/$defs/MatchWhole" }, market: { $ref: "#/$defs/MatchWhole" }, metalLevel: { $ref: "#/$defs/MatchWhole" }, birthCost: { $ref: "#/$defs/MatchNumber" }, diabetesCost: { $ref: "#/$defs/MatchNumber" }, fractureCost: { $ref: "#/$defs/MatchNumber" }, deductible: { $ref: "#/$defs/MatchNumber" }, copay: { $ref: "#/$defs/MatchNumber" }, familyDeductible: { $ref: "#/$defs/MatchNumber" }, drugDeductible: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductible: { $ref: "#/$defs/MatchNumber" }, outOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/MatchNumber" }, name: { $ref: "#/$defs/MatchWords" }, "name.keyword": { $ref: "#/$defs/MatchWhole" }, code: { $ref: "#/$defs/MatchWhole" }, covered: { $ref: "#/$defs/MatchFlag" }, coinsurance: { $ref: "#/$defs/MatchNumber" }, deductibleApplies: { $ref: "#/$defs/MatchWhole" } } };
+function validate301(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate292.evaluated;
+  const evaluated0 = validate301.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27277,14 +28615,14 @@ function validate292(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate292.errors = vErrors;
+  validate301.errors = vErrors;
   return errors === 0;
 }
-validate292.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate291(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate301.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate300(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate291.evaluated;
+  const evaluated0 = validate300.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27336,8 +28674,8 @@ function validate291(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate292(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate292.errors : append(vErrors, validate292.errors);
+  if (!validate301(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate301.errors : append(vErrors, validate301.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -27378,15 +28716,15 @@ function validate291(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate291.errors = vErrors;
+  validate300.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate291.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate301(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate300.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate310(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate301.evaluated;
+  const evaluated0 = validate310.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27566,14 +28904,14 @@ function validate301(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate301.errors = vErrors;
+  validate310.errors = vErrors;
   return errors === 0;
 }
-validate301.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate300(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate310.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate309(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate300.evaluated;
+  const evaluated0 = validate309.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27697,8 +29035,8 @@ function validate300(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark4 = errors;
   const _errs9 = errors;
-  if (!validate301(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate301.errors : append(vErrors, validate301.errors);
+  if (!validate310(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate310.errors : append(vErrors, validate310.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
@@ -27739,16 +29077,16 @@ function validate300(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate300.errors = vErrors;
+  validate309.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate300.evaluated = { dynamicProps: true, dynamicItems: false };
-var schema633 = { type: "object", additionalProperties: false, required: ["query"], properties: { query: { $ref: "#/$defs/SearchText" }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
-function validate305(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate309.evaluated = { dynamicProps: true, dynamicItems: false };
+var schema655 = { type: "object", additionalProperties: false, required: ["query"], properties: { query: { $ref: "#/$defs/SearchText" }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
+function validate314(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate305.evaluated;
+  const evaluated0 = validate314.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27828,7 +29166,7 @@ function validate305(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "or" || data1 === "and")) {
-        const err7 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema633.properties.operator.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema655.properties.operator.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -27877,14 +29215,14 @@ function validate305(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate305.errors = vErrors;
+  validate314.errors = vErrors;
   return errors === 0;
 }
-validate305.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate304(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate314.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate313(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate304.evaluated;
+  const evaluated0 = validate313.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -27936,8 +29274,8 @@ function validate304(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate305(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate305.errors : append(vErrors, validate305.errors);
+  if (!validate314(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate314.errors : append(vErrors, validate314.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -27978,15 +29316,15 @@ function validate304(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate304.errors = vErrors;
+  validate313.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate304.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate311(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate313.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate320(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate311.evaluated;
+  const evaluated0 = validate320.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28066,14 +29404,14 @@ function validate311(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate311.errors = vErrors;
+  validate320.errors = vErrors;
   return errors === 0;
 }
-validate311.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate310(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate320.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate319(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate310.evaluated;
+  const evaluated0 = validate319.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28097,8 +29435,8 @@ function validate310(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate311(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate311.errors : append(vErrors, validate311.errors);
+  if (!validate320(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate320.errors : append(vErrors, validate320.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -28139,15 +29477,15 @@ function validate310(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate310.errors = vErrors;
+  validate319.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate310.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate336(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate319.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate345(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate336.evaluated;
+  const evaluated0 = validate345.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28226,14 +29564,14 @@ function validate336(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate336.errors = vErrors;
+  validate345.errors = vErrors;
   return errors === 0;
 }
-validate336.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate335(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate345.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate344(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate335.evaluated;
+  const evaluated0 = validate344.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28257,8 +29595,8 @@ function validate335(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate336(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate336.errors : append(vErrors, validate336.errors);
+  if (!validate345(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate345.errors : append(vErrors, validate345.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -28299,15 +29637,15 @@ function validate335(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate335.errors = vErrors;
+  validate344.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate335.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate290(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate344.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate299(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate290.evaluated;
+  const evaluated0 = validate299.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28334,7 +29672,7 @@ function validate290(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema622.properties, key0)) {
+      if (!func3.call(schema644.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -28345,212 +29683,212 @@ function validate290(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate291(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate291.errors : append(vErrors, validate291.errors);
+      if (!validate300(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate300.errors : append(vErrors, validate300.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate291(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate291.errors : append(vErrors, validate291.errors);
+      if (!validate300(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate300.errors : append(vErrors, validate300.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate291(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate291.errors : append(vErrors, validate291.errors);
+      if (!validate300(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate300.errors : append(vErrors, validate300.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate291(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate291.errors : append(vErrors, validate291.errors);
+      if (!validate300(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate300.errors : append(vErrors, validate300.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate291(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate291.errors : append(vErrors, validate291.errors);
+      if (!validate300(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate300.errors : append(vErrors, validate300.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate291(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate291.errors : append(vErrors, validate291.errors);
+      if (!validate300(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate300.errors : append(vErrors, validate300.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate300(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate300.errors : append(vErrors, validate300.errors);
+      if (!validate309(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate309.errors : append(vErrors, validate309.errors);
         errors = vErrors.length;
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate304(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate304.errors : append(vErrors, validate304.errors);
+      if (!validate313(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate291(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate291.errors : append(vErrors, validate291.errors);
+      if (!validate300(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate300.errors : append(vErrors, validate300.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate291(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate291.errors : append(vErrors, validate291.errors);
+      if (!validate300(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate300.errors : append(vErrors, validate300.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate310(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate310.errors : append(vErrors, validate310.errors);
+      if (!validate319(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate300(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate300.errors : append(vErrors, validate300.errors);
+      if (!validate309(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate309.errors : append(vErrors, validate309.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate300(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate300.errors : append(vErrors, validate300.errors);
+      if (!validate309(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate309.errors : append(vErrors, validate309.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate291(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate291.errors : append(vErrors, validate291.errors);
+      if (!validate300(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate300.errors : append(vErrors, validate300.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate291(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate291.errors : append(vErrors, validate291.errors);
+      if (!validate300(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate300.errors : append(vErrors, validate300.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate291(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate291.errors : append(vErrors, validate291.errors);
+      if (!validate300(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate300.errors : append(vErrors, validate300.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate310(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate310.errors : append(vErrors, validate310.errors);
+      if (!validate319(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate310(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate310.errors : append(vErrors, validate310.errors);
+      if (!validate319(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate310(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate310.errors : append(vErrors, validate310.errors);
+      if (!validate319(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate310(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate310.errors : append(vErrors, validate310.errors);
+      if (!validate319(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate310(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate310.errors : append(vErrors, validate310.errors);
+      if (!validate319(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate310(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate310.errors : append(vErrors, validate310.errors);
+      if (!validate319(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate310(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate310.errors : append(vErrors, validate310.errors);
+      if (!validate319(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate310(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate310.errors : append(vErrors, validate310.errors);
+      if (!validate319(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate310(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate310.errors : append(vErrors, validate310.errors);
+      if (!validate319(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate310(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate310.errors : append(vErrors, validate310.errors);
+      if (!validate319(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate310(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate310.errors : append(vErrors, validate310.errors);
+      if (!validate319(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate310(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate310.errors : append(vErrors, validate310.errors);
+      if (!validate319(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate310(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate310.errors : append(vErrors, validate310.errors);
+      if (!validate319(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
         errors = vErrors.length;
       }
     }
     if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate304(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate304.errors : append(vErrors, validate304.errors);
+      if (!validate313(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate291(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate291.errors : append(vErrors, validate291.errors);
+      if (!validate300(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate300.errors : append(vErrors, validate300.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate291(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate291.errors : append(vErrors, validate291.errors);
+      if (!validate300(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate300.errors : append(vErrors, validate300.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate335(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate335.errors : append(vErrors, validate335.errors);
+      if (!validate344(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate344.errors : append(vErrors, validate344.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate310(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate310.errors : append(vErrors, validate310.errors);
+      if (!validate319(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate291(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate291.errors : append(vErrors, validate291.errors);
+      if (!validate300(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate300.errors : append(vErrors, validate300.errors);
         errors = vErrors.length;
       }
     }
@@ -28563,14 +29901,14 @@ function validate290(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate290.errors = vErrors;
+  validate299.errors = vErrors;
   return errors === 0;
 }
-validate290.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate344(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate299.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate353(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate344.evaluated;
+  const evaluated0 = validate353.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28710,14 +30048,14 @@ function validate344(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate344.errors = vErrors;
+  validate353.errors = vErrors;
   return errors === 0;
 }
-validate344.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate343(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate353.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate352(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate343.evaluated;
+  const evaluated0 = validate352.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28769,8 +30107,8 @@ function validate343(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate344(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate344.errors : append(vErrors, validate344.errors);
+  if (!validate353(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -28811,15 +30149,15 @@ function validate343(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate343.errors = vErrors;
+  validate352.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate343.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate342(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate352.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate351(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate342.evaluated;
+  const evaluated0 = validate351.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -28857,14 +30195,14 @@ function validate342(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate343(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate343.errors : append(vErrors, validate343.errors);
+      if (!validate352(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
         errors = vErrors.length;
       }
     }
     if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate343(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate343.errors : append(vErrors, validate343.errors);
+      if (!validate352(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
         errors = vErrors.length;
       }
     }
@@ -28877,16 +30215,16 @@ function validate342(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate342.errors = vErrors;
+  validate351.errors = vErrors;
   return errors === 0;
 }
-validate342.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema647 = { type: "object", additionalProperties: false, required: ["query", "fields"], properties: { query: { $ref: "#/$defs/SearchText" }, fields: { type: "array", minItems: 1, maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/WordsField" } } }, type: { type: "string", enum: ["best_fields", "most_fields", "phrase"] }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
-var schema649 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
-function validate349(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate351.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema669 = { type: "object", additionalProperties: false, required: ["query", "fields"], properties: { query: { $ref: "#/$defs/SearchText" }, fields: { type: "array", minItems: 1, maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/WordsField" } } }, type: { type: "string", enum: ["best_fields", "most_fields", "phrase"] }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
+var schema671 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
+function validate358(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate349.evaluated;
+  const evaluated0 = validate358.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -29004,7 +30342,7 @@ function validate349(data, { instancePath = "", parentData, parentDataProperty, 
               errors++;
             }
             if (!(data2 === "_org" || data2 === "objectId" || data2 === "objectType" || data2 === "planType" || data2 === "planName" || data2 === "planName.keyword" || data2 === "issuer" || data2 === "state" || data2 === "market" || data2 === "metalLevel" || data2 === "name" || data2 === "name.keyword" || data2 === "code" || data2 === "deductibleApplies")) {
-              const err9 = { instancePath: instancePath + "/fields/" + i0, schemaPath: "#/$defs/WordsField/enum", keyword: "enum", params: { allowedValues: schema649.enum }, message: "must be equal to one of the allowed values" };
+              const err9 = { instancePath: instancePath + "/fields/" + i0, schemaPath: "#/$defs/WordsField/enum", keyword: "enum", params: { allowedValues: schema671.enum }, message: "must be equal to one of the allowed values" };
               if (vErrors === null) {
                 vErrors = [err9];
               } else {
@@ -29067,7 +30405,7 @@ function validate349(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data3 === "best_fields" || data3 === "most_fields" || data3 === "phrase")) {
-        const err15 = { instancePath: instancePath + "/type", schemaPath: "#/properties/type/enum", keyword: "enum", params: { allowedValues: schema647.properties.type.enum }, message: "must be equal to one of the allowed values" };
+        const err15 = { instancePath: instancePath + "/type", schemaPath: "#/properties/type/enum", keyword: "enum", params: { allowedValues: schema669.properties.type.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err15];
         } else {
@@ -29088,7 +30426,7 @@ function validate349(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data4 === "or" || data4 === "and")) {
-        const err17 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema647.properties.operator.enum }, message: "must be equal to one of the allowed values" };
+        const err17 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema669.properties.operator.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err17];
         } else {
@@ -29137,15 +30475,15 @@ function validate349(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate349.errors = vErrors;
+  validate358.errors = vErrors;
   return errors === 0;
 }
-validate349.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema651 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermText" }, planId: { $ref: "#/$defs/TermText" }, relation: { $ref: "#/$defs/TermRelation" }, revision: { $ref: "#/$defs/TermNumber" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, creationDate: { $ref: "#/$defs/TermDate" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, planYear: { $ref: "#/$defs/TermNumber" }, validFrom: { $ref: "#/$defs/TermDate" }, validTo: { $ref: "#/$defs/TermDate" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, birthCost: { $ref: "#/$defs/TermNumber" }, diabetesCost: { $ref: "#/$defs/TermNumber" }, fractureCost: { $ref: "#/$defs/TermNumber" }, deductible: { $ref: "#/$defs/TermNumber" }, copay: { $ref: "#/$defs/TermNumber" }, familyDeductible: { $ref: "#/$defs/TermNumber" }, drugDeductible: { $ref: "#/$defs/TermNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermNumber" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, covered: { $ref: "#/$defs/TermFlag" }, coinsurance: { $ref: "#/$defs/TermNumber" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
-function validate353(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate358.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema673 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermText" }, planId: { $ref: "#/$defs/TermText" }, relation: { $ref: "#/$defs/TermRelation" }, revision: { $ref: "#/$defs/TermNumber" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, creationDate: { $ref: "#/$defs/TermDate" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, planYear: { $ref: "#/$defs/TermNumber" }, validFrom: { $ref: "#/$defs/TermDate" }, validTo: { $ref: "#/$defs/TermDate" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, birthCost: { $ref: "#/$defs/TermNumber" }, diabetesCost: { $ref: "#/$defs/TermNumber" }, fractureCost: { $ref: "#/$defs/TermNumber" }, deductible: { $ref: "#/$defs/TermNumber" }, copay: { $ref: "#/$defs/TermNumber" }, familyDeductible: { $ref: "#/$defs/TermNumber" }, drugDeductible: { $ref: "#/$defs/TermNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermNumber" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, covered: { $ref: "#/$defs/TermFlag" }, coinsurance: { $ref: "#/$defs/TermNumber" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
+function validate362(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate353.evaluated;
+  const evaluated0 = validate362.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -29253,14 +30591,14 @@ function validate353(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate353.errors = vErrors;
+  validate362.errors = vErrors;
   return errors === 0;
 }
-validate353.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate352(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate362.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate361(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate352.evaluated;
+  const evaluated0 = validate361.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -29312,8 +30650,8 @@ function validate352(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate353(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
+  if (!validate362(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate362.errors : append(vErrors, validate362.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -29354,16 +30692,16 @@ function validate352(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate352.errors = vErrors;
+  validate361.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate352.evaluated = { dynamicProps: true, dynamicItems: false };
-var schema657 = { type: "string", enum: ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-function validate358(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate361.evaluated = { dynamicProps: true, dynamicItems: false };
+var schema679 = { type: "string", enum: ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+function validate367(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate358.evaluated;
+  const evaluated0 = validate367.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -29403,7 +30741,7 @@ function validate358(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "plan" || data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err3 = { instancePath: instancePath + "/value", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema657.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/value", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema679.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -29452,14 +30790,14 @@ function validate358(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate358.errors = vErrors;
+  validate367.errors = vErrors;
   return errors === 0;
 }
-validate358.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate357(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate367.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate366(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate357.evaluated;
+  const evaluated0 = validate366.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -29480,7 +30818,7 @@ function validate357(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "plan" || data === "planCostShare" || data === "linkedPlanService" || data === "linkedService" || data === "planserviceCostShare" || data === "benefit" || data === "planCostShares" || data === "linkedPlanServices" || data === "planserviceCostShares" || data === "benefits")) {
-    const err1 = { instancePath, schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema657.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema679.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -29492,8 +30830,8 @@ function validate357(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs4 = errors;
-  if (!validate358(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate358.errors : append(vErrors, validate358.errors);
+  if (!validate367(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate367.errors : append(vErrors, validate367.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs4 === errors;
@@ -29534,15 +30872,15 @@ function validate357(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate357.errors = vErrors;
+  validate366.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate357.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate362(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate366.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate371(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate362.evaluated;
+  const evaluated0 = validate371.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -29622,14 +30960,14 @@ function validate362(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate362.errors = vErrors;
+  validate371.errors = vErrors;
   return errors === 0;
 }
-validate362.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate361(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate371.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate370(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate361.evaluated;
+  const evaluated0 = validate370.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -29653,8 +30991,8 @@ function validate361(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate362(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate362.errors : append(vErrors, validate362.errors);
+  if (!validate371(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate371.errors : append(vErrors, validate371.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -29695,15 +31033,15 @@ function validate361(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate361.errors = vErrors;
+  validate370.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate361.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate370(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate370.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate379(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate370.evaluated;
+  const evaluated0 = validate379.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -29883,14 +31221,14 @@ function validate370(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate370.errors = vErrors;
+  validate379.errors = vErrors;
   return errors === 0;
 }
-validate370.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate369(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate379.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate378(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate369.evaluated;
+  const evaluated0 = validate378.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -30014,8 +31352,8 @@ function validate369(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark4 = errors;
   const _errs9 = errors;
-  if (!validate370(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
+  if (!validate379(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate379.errors : append(vErrors, validate379.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
@@ -30056,15 +31394,15 @@ function validate369(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate369.errors = vErrors;
+  validate378.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate369.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate397(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate378.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate406(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate397.evaluated;
+  const evaluated0 = validate406.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -30143,14 +31481,14 @@ function validate397(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate397.errors = vErrors;
+  validate406.errors = vErrors;
   return errors === 0;
 }
-validate397.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate396(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate406.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate405(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate396.evaluated;
+  const evaluated0 = validate405.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -30174,8 +31512,8 @@ function validate396(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate397(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate397.errors : append(vErrors, validate397.errors);
+  if (!validate406(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -30216,15 +31554,15 @@ function validate396(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate396.errors = vErrors;
+  validate405.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate396.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate351(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate405.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate360(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate351.evaluated;
+  const evaluated0 = validate360.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -30251,7 +31589,7 @@ function validate351(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema651.properties, key0)) {
+      if (!func3.call(schema673.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -30262,212 +31600,212 @@ function validate351(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate352(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate352(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.relation !== undefined && func3.call(data, "relation")) {
-      if (!validate357(data.relation, { instancePath: instancePath + "/relation", parentData: data, parentDataProperty: "relation", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate357.errors : append(vErrors, validate357.errors);
+      if (!validate366(data.relation, { instancePath: instancePath + "/relation", parentData: data, parentDataProperty: "relation", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate366.errors : append(vErrors, validate366.errors);
         errors = vErrors.length;
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate361(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
+      if (!validate370(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate352(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate352(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate352(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate352(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate369(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate369.errors : append(vErrors, validate369.errors);
+      if (!validate378(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate378.errors : append(vErrors, validate378.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate352(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate352(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate361(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
+      if (!validate370(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate369(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate369.errors : append(vErrors, validate369.errors);
+      if (!validate378(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate378.errors : append(vErrors, validate378.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate369(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate369.errors : append(vErrors, validate369.errors);
+      if (!validate378(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate378.errors : append(vErrors, validate378.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate352(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate352(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate352(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate361(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
+      if (!validate370(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate361(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
+      if (!validate370(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate361(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
+      if (!validate370(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate361(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
+      if (!validate370(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate361(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
+      if (!validate370(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate361(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
+      if (!validate370(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate361(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
+      if (!validate370(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate361(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
+      if (!validate370(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate361(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
+      if (!validate370(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate361(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
+      if (!validate370(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate361(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
+      if (!validate370(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate361(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
+      if (!validate370(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate361(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
+      if (!validate370(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate352(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate352(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate396(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate396.errors : append(vErrors, validate396.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate361(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+      if (!validate361(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
         vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
+    if (data.code !== undefined && func3.call(data, "code")) {
+      if (!validate361(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.covered !== undefined && func3.call(data, "covered")) {
+      if (!validate405(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
+      if (!validate370(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
+        errors = vErrors.length;
+      }
+    }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate352(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
@@ -30480,15 +31818,15 @@ function validate351(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate351.errors = vErrors;
+  validate360.errors = vErrors;
   return errors === 0;
 }
-validate351.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema672 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermsText" }, planId: { $ref: "#/$defs/TermsText" }, _org: { $ref: "#/$defs/TermsText" }, objectId: { $ref: "#/$defs/TermsText" }, objectType: { $ref: "#/$defs/TermsText" }, planType: { $ref: "#/$defs/TermsText" }, creationDate: { $ref: "#/$defs/TermsDate" }, "planName.keyword": { $ref: "#/$defs/TermsText" }, issuer: { $ref: "#/$defs/TermsText" }, planYear: { $ref: "#/$defs/TermsNumber" }, validFrom: { $ref: "#/$defs/TermsDate" }, validTo: { $ref: "#/$defs/TermsDate" }, state: { $ref: "#/$defs/TermsText" }, market: { $ref: "#/$defs/TermsText" }, metalLevel: { $ref: "#/$defs/TermsText" }, birthCost: { $ref: "#/$defs/TermsNumber" }, diabetesCost: { $ref: "#/$defs/TermsNumber" }, fractureCost: { $ref: "#/$defs/TermsNumber" }, deductible: { $ref: "#/$defs/TermsNumber" }, copay: { $ref: "#/$defs/TermsNumber" }, familyDeductible: { $ref: "#/$defs/TermsNumber" }, drugDeductible: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermsNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermsNumber" }, "name.keyword": { $ref: "#/$defs/TermsText" }, code: { $ref: "#/$defs/TermsText" }, coinsurance: { $ref: "#/$defs/TermsNumber" }, deductibleApplies: { $ref: "#/$defs/TermsText" } } };
-function validate404(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate360.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema694 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermsText" }, planId: { $ref: "#/$defs/TermsText" }, _org: { $ref: "#/$defs/TermsText" }, objectId: { $ref: "#/$defs/TermsText" }, objectType: { $ref: "#/$defs/TermsText" }, planType: { $ref: "#/$defs/TermsText" }, creationDate: { $ref: "#/$defs/TermsDate" }, "planName.keyword": { $ref: "#/$defs/TermsText" }, issuer: { $ref: "#/$defs/TermsText" }, planYear: { $ref: "#/$defs/TermsNumber" }, validFrom: { $ref: "#/$defs/TermsDate" }, validTo: { $ref: "#/$defs/TermsDate" }, state: { $ref: "#/$defs/TermsText" }, market: { $ref: "#/$defs/TermsText" }, metalLevel: { $ref: "#/$defs/TermsText" }, birthCost: { $ref: "#/$defs/TermsNumber" }, diabetesCost: { $ref: "#/$defs/TermsNumber" }, fractureCost: { $ref: "#/$defs/TermsNumber" }, deductible: { $ref: "#/$defs/TermsNumber" }, copay: { $ref: "#/$defs/TermsNumber" }, familyDeductible: { $ref: "#/$defs/TermsNumber" }, drugDeductible: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermsNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermsNumber" }, "name.keyword": { $ref: "#/$defs/TermsText" }, code: { $ref: "#/$defs/TermsText" }, coinsurance: { $ref: "#/$defs/TermsNumber" }, deductibleApplies: { $ref: "#/$defs/TermsText" } } };
+function validate413(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate404.evaluated;
+  const evaluated0 = validate413.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -30606,15 +31944,15 @@ function validate404(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate404.errors = vErrors;
+  validate413.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate404.evaluated = { dynamicProps: false, dynamicItems: true };
-function validate411(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate413.evaluated = { dynamicProps: false, dynamicItems: true };
+function validate420(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate411.evaluated;
+  const evaluated0 = validate420.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -30804,15 +32142,15 @@ function validate411(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate411.errors = vErrors;
+  validate420.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate411.evaluated = { dynamicProps: false, dynamicItems: true };
-function validate403(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate420.evaluated = { dynamicProps: false, dynamicItems: true };
+function validate412(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate403.evaluated;
+  const evaluated0 = validate412.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -30839,7 +32177,7 @@ function validate403(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema672.properties, key0)) {
+      if (!func3.call(schema694.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -30850,56 +32188,56 @@ function validate403(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate404(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate413(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate413.errors : append(vErrors, validate413.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate404(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate413(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate413.errors : append(vErrors, validate413.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate404(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate413(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate413.errors : append(vErrors, validate413.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate404(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate413(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate413.errors : append(vErrors, validate413.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate404(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate413(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate413.errors : append(vErrors, validate413.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate404(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate413(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate413.errors : append(vErrors, validate413.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate411(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate411.errors : append(vErrors, validate411.errors);
+      if (!validate420(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate420.errors : append(vErrors, validate420.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate404(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate413(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate413.errors : append(vErrors, validate413.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate404(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate413(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate413.errors : append(vErrors, validate413.errors);
         errors = vErrors.length;
       }
     }
@@ -30987,32 +32325,32 @@ function validate403(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate411(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate411.errors : append(vErrors, validate411.errors);
+      if (!validate420(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate420.errors : append(vErrors, validate420.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate411(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate411.errors : append(vErrors, validate411.errors);
+      if (!validate420(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate420.errors : append(vErrors, validate420.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate404(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate413(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate413.errors : append(vErrors, validate413.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate404(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate413(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate413.errors : append(vErrors, validate413.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate404(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate413(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate413.errors : append(vErrors, validate413.errors);
         errors = vErrors.length;
       }
     }
@@ -32096,14 +33434,14 @@ function validate403(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate404(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate413(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate413.errors : append(vErrors, validate413.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate404(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate413(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate413.errors : append(vErrors, validate413.errors);
         errors = vErrors.length;
       }
     }
@@ -32191,8 +33529,8 @@ function validate403(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate404(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate413(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate413.errors : append(vErrors, validate413.errors);
         errors = vErrors.length;
       }
     }
@@ -32205,15 +33543,15 @@ function validate403(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate403.errors = vErrors;
+  validate412.errors = vErrors;
   return errors === 0;
 }
-validate403.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema692 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { revision: { $ref: "#/$defs/RangeNumber" }, creationDate: { $ref: "#/$defs/RangeDate" }, planYear: { $ref: "#/$defs/RangeNumber" }, validFrom: { $ref: "#/$defs/RangeDate" }, validTo: { $ref: "#/$defs/RangeDate" }, birthCost: { $ref: "#/$defs/RangeNumber" }, diabetesCost: { $ref: "#/$defs/RangeNumber" }, fractureCost: { $ref: "#/$defs/RangeNumber" }, deductible: { $ref: "#/$defs/RangeNumber" }, copay: { $ref: "#/$defs/RangeNumber" }, familyDeductible: { $ref: "#/$defs/RangeNumber" }, drugDeductible: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductible: { $ref: "#/$defs/RangeNumber" }, outOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/RangeNumber" }, coinsurance: { $ref: "#/$defs/RangeNumber" } } };
-function validate425(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate412.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema714 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { revision: { $ref: "#/$defs/RangeNumber" }, creationDate: { $ref: "#/$defs/RangeDate" }, planYear: { $ref: "#/$defs/RangeNumber" }, validFrom: { $ref: "#/$defs/RangeDate" }, validTo: { $ref: "#/$defs/RangeDate" }, birthCost: { $ref: "#/$defs/RangeNumber" }, diabetesCost: { $ref: "#/$defs/RangeNumber" }, fractureCost: { $ref: "#/$defs/RangeNumber" }, deductible: { $ref: "#/$defs/RangeNumber" }, copay: { $ref: "#/$defs/RangeNumber" }, familyDeductible: { $ref: "#/$defs/RangeNumber" }, drugDeductible: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductible: { $ref: "#/$defs/RangeNumber" }, outOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/RangeNumber" }, coinsurance: { $ref: "#/$defs/RangeNumber" } } };
+function validate434(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate425.evaluated;
+  const evaluated0 = validate434.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -32329,14 +33667,14 @@ function validate425(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate425.errors = vErrors;
+  validate434.errors = vErrors;
   return errors === 0;
 }
-validate425.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate427(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate434.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate436(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate427.evaluated;
+  const evaluated0 = validate436.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -32852,14 +34190,14 @@ function validate427(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate427.errors = vErrors;
+  validate436.errors = vErrors;
   return errors === 0;
 }
-validate427.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate424(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate436.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate433(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate424.evaluated;
+  const evaluated0 = validate433.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -32886,7 +34224,7 @@ function validate424(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema692.properties, key0)) {
+      if (!func3.call(schema714.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["revision", "creationDate", "planYear", "validFrom", "validTo", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -32897,116 +34235,116 @@ function validate424(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate425(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate434(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate427(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate427.errors : append(vErrors, validate427.errors);
+      if (!validate436(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate436.errors : append(vErrors, validate436.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate425(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate434(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate427(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate427.errors : append(vErrors, validate427.errors);
+      if (!validate436(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate436.errors : append(vErrors, validate436.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate427(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate427.errors : append(vErrors, validate427.errors);
+      if (!validate436(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate436.errors : append(vErrors, validate436.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate425(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate434(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate425(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate434(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate425(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate434(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate425(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate434(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate425(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate434(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate425(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate434(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate425(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate434(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate425(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate434(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate425(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate434(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate425(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate434(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate425(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate434(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate425(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate434(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate425(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate434(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate425(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate434(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
@@ -33019,15 +34357,15 @@ function validate424(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate424.errors = vErrors;
+  validate433.errors = vErrors;
   return errors === 0;
 }
-validate424.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema702 = { type: "string", enum: ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate447(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate433.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema724 = { type: "string", enum: ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate456(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate447.evaluated;
+  const evaluated0 = validate456.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -33067,7 +34405,7 @@ function validate447(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planId" || data0 === "relation" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/AnyField/enum", keyword: "enum", params: { allowedValues: schema702.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/AnyField/enum", keyword: "enum", params: { allowedValues: schema724.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -33116,15 +34454,15 @@ function validate447(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate447.errors = vErrors;
+  validate456.errors = vErrors;
   return errors === 0;
 }
-validate447.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema704 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { planId: { $ref: "#/$defs/TermText" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
-function validate449(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate456.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema726 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { planId: { $ref: "#/$defs/TermText" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
+function validate458(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate449.evaluated;
+  const evaluated0 = validate458.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -33151,7 +34489,7 @@ function validate449(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema704.properties, key0)) {
+      if (!func3.call(schema726.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planId", "_org", "objectId", "objectType", "planType", "planName.keyword", "issuer", "state", "market", "metalLevel", "name.keyword", "code", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -33162,80 +34500,80 @@ function validate449(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate352(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate352(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate352(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate352(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate352(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate352(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate352(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate352(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate352(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate352(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate352(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate352(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate352(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate352.errors : append(vErrors, validate352.errors);
+      if (!validate361(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate361.errors : append(vErrors, validate361.errors);
         errors = vErrors.length;
       }
     }
@@ -33248,14 +34586,14 @@ function validate449(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate449.errors = vErrors;
+  validate458.errors = vErrors;
   return errors === 0;
 }
-validate449.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate464(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate458.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate473(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate464.evaluated;
+  const evaluated0 = validate473.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -33284,8 +34622,8 @@ function validate464(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.values !== undefined && func3.call(data, "values")) {
-      if (!validate404(data.values, { instancePath: instancePath + "/values", parentData: data, parentDataProperty: "values", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate413(data.values, { instancePath: instancePath + "/values", parentData: data, parentDataProperty: "values", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate413.errors : append(vErrors, validate413.errors);
         errors = vErrors.length;
       }
     }
@@ -33329,15 +34667,15 @@ function validate464(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate464.errors = vErrors;
+  validate473.errors = vErrors;
   return errors === 0;
 }
-validate464.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var wrapper0 = { validate: validate289 };
-function validate468(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate473.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var wrapper0 = { validate: validate298 };
+function validate477(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate468.evaluated;
+  const evaluated0 = validate477.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -33467,16 +34805,16 @@ function validate468(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate468.errors = vErrors;
+  validate477.errors = vErrors;
   evaluated0.props = props0;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate468.evaluated = { dynamicProps: true, dynamicItems: true };
-function validate467(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate477.evaluated = { dynamicProps: true, dynamicItems: true };
+function validate476(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate467.evaluated;
+  const evaluated0 = validate476.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -33496,26 +34834,26 @@ function validate467(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.must !== undefined && func3.call(data, "must")) {
-      if (!validate468(data.must, { instancePath: instancePath + "/must", parentData: data, parentDataProperty: "must", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate468.errors : append(vErrors, validate468.errors);
+      if (!validate477(data.must, { instancePath: instancePath + "/must", parentData: data, parentDataProperty: "must", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate477.errors : append(vErrors, validate477.errors);
         errors = vErrors.length;
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate468(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate468.errors : append(vErrors, validate468.errors);
+      if (!validate477(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate477.errors : append(vErrors, validate477.errors);
         errors = vErrors.length;
       }
     }
     if (data.should !== undefined && func3.call(data, "should")) {
-      if (!validate468(data.should, { instancePath: instancePath + "/should", parentData: data, parentDataProperty: "should", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate468.errors : append(vErrors, validate468.errors);
+      if (!validate477(data.should, { instancePath: instancePath + "/should", parentData: data, parentDataProperty: "should", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate477.errors : append(vErrors, validate477.errors);
         errors = vErrors.length;
       }
     }
     if (data.must_not !== undefined && func3.call(data, "must_not")) {
-      if (!validate468(data.must_not, { instancePath: instancePath + "/must_not", parentData: data, parentDataProperty: "must_not", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate468.errors : append(vErrors, validate468.errors);
+      if (!validate477(data.must_not, { instancePath: instancePath + "/must_not", parentData: data, parentDataProperty: "must_not", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate477.errors : append(vErrors, validate477.errors);
         errors = vErrors.length;
       }
     }
@@ -33591,20 +34929,20 @@ function validate467(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate467.errors = vErrors;
+  validate476.errors = vErrors;
   return errors === 0;
 }
-validate467.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema710 = { type: "object", additionalProperties: false, required: ["type", "query"], properties: { type: { $ref: "#/$defs/ChildRelation" }, query: { $ref: "#/$defs/SearchQuery" }, score_mode: { type: "string", enum: ["none", "avg", "sum", "max", "min"] }, min_children: { type: "integer", minimum: 1, maximum: 1000 }, max_children: { type: "integer", minimum: 1, maximum: 1000 }, inner_hits: { $ref: "#/$defs/SearchInnerHits" }, boost: { $ref: "#/$defs/Boost" } } };
-var schema711 = { type: "string", enum: ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-var schema715 = { type: "string", enum: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-var schema716 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _score: { $ref: "#/$defs/SortOrder" }, planId: { $ref: "#/$defs/SortOrder" }, revision: { $ref: "#/$defs/SortOrder" }, _org: { $ref: "#/$defs/SortOrder" }, objectId: { $ref: "#/$defs/SortOrder" }, objectType: { $ref: "#/$defs/SortOrder" }, planType: { $ref: "#/$defs/SortOrder" }, creationDate: { $ref: "#/$defs/SortOrder" }, "planName.keyword": { $ref: "#/$defs/SortOrder" }, issuer: { $ref: "#/$defs/SortOrder" }, planYear: { $ref: "#/$defs/SortOrder" }, validFrom: { $ref: "#/$defs/SortOrder" }, validTo: { $ref: "#/$defs/SortOrder" }, state: { $ref: "#/$defs/SortOrder" }, market: { $ref: "#/$defs/SortOrder" }, metalLevel: { $ref: "#/$defs/SortOrder" }, birthCost: { $ref: "#/$defs/SortOrder" }, diabetesCost: { $ref: "#/$defs/SortOrder" }, fractureCost: { $ref: "#/$defs/SortOrder" }, deductible: { $ref: "#/$defs/SortOrder" }, copay: { $ref: "#/$defs/SortOrder" }, familyDeductible: { $ref: "#/$defs/SortOrder" }, drugDeductible: { $ref: "#/$defs/SortOrder" }, familyDrugDeductible: { $ref: "#/$defs/SortOrder" }, outOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/SortOrder" }, "name.keyword": { $ref: "#/$defs/SortOrder" }, code: { $ref: "#/$defs/SortOrder" }, covered: { $ref: "#/$defs/SortOrder" }, coinsurance: { $ref: "#/$defs/SortOrder" }, deductibleApplies: { $ref: "#/$defs/SortOrder" } } };
-var schema717 = { anyOf: [{ title: "asc or desc", type: "string", enum: ["asc", "desc"] }, { title: "an object with order", $ref: "#/$defs/SortOrderOptions" }] };
-var schema718 = { type: "object", additionalProperties: false, required: ["order"], properties: { order: { type: "string", enum: ["asc", "desc"] }, missing: { type: "string", enum: ["_first", "_last"] } } };
-function validate478(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate476.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema732 = { type: "object", additionalProperties: false, required: ["type", "query"], properties: { type: { $ref: "#/$defs/ChildRelation" }, query: { $ref: "#/$defs/SearchQuery" }, score_mode: { type: "string", enum: ["none", "avg", "sum", "max", "min"] }, min_children: { type: "integer", minimum: 1, maximum: 1000 }, max_children: { type: "integer", minimum: 1, maximum: 1000 }, inner_hits: { $ref: "#/$defs/SearchInnerHits" }, boost: { $ref: "#/$defs/Boost" } } };
+var schema733 = { type: "string", enum: ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+var schema737 = { type: "string", enum: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+var schema738 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _score: { $ref: "#/$defs/SortOrder" }, planId: { $ref: "#/$defs/SortOrder" }, revision: { $ref: "#/$defs/SortOrder" }, _org: { $ref: "#/$defs/SortOrder" }, objectId: { $ref: "#/$defs/SortOrder" }, objectType: { $ref: "#/$defs/SortOrder" }, planType: { $ref: "#/$defs/SortOrder" }, creationDate: { $ref: "#/$defs/SortOrder" }, "planName.keyword": { $ref: "#/$defs/SortOrder" }, issuer: { $ref: "#/$defs/SortOrder" }, planYear: { $ref: "#/$defs/SortOrder" }, validFrom: { $ref: "#/$defs/SortOrder" }, validTo: { $ref: "#/$defs/SortOrder" }, state: { $ref: "#/$defs/SortOrder" }, market: { $ref: "#/$defs/SortOrder" }, metalLevel: { $ref: "#/$defs/SortOrder" }, birthCost: { $ref: "#/$defs/SortOrder" }, diabetesCost: { $ref: "#/$defs/SortOrder" }, fractureCost: { $ref: "#/$defs/SortOrder" }, deductible: { $ref: "#/$defs/SortOrder" }, copay: { $ref: "#/$defs/SortOrder" }, familyDeductible: { $ref: "#/$defs/SortOrder" }, drugDeductible: { $ref: "#/$defs/SortOrder" }, familyDrugDeductible: { $ref: "#/$defs/SortOrder" }, outOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/SortOrder" }, "name.keyword": { $ref: "#/$defs/SortOrder" }, code: { $ref: "#/$defs/SortOrder" }, covered: { $ref: "#/$defs/SortOrder" }, coinsurance: { $ref: "#/$defs/SortOrder" }, deductibleApplies: { $ref: "#/$defs/SortOrder" } } };
+var schema739 = { anyOf: [{ title: "asc or desc", type: "string", enum: ["asc", "desc"] }, { title: "an object with order", $ref: "#/$defs/SortOrderOptions" }] };
+var schema740 = { type: "object", additionalProperties: false, required: ["order"], properties: { order: { type: "string", enum: ["asc", "desc"] }, missing: { type: "string", enum: ["_first", "_last"] } } };
+function validate487(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate478.evaluated;
+  const evaluated0 = validate487.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -33625,7 +34963,7 @@ function validate478(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "asc" || data === "desc")) {
-    const err1 = { instancePath, schemaPath: "#/anyOf/0/enum", keyword: "enum", params: { allowedValues: schema717.anyOf[0].enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/anyOf/0/enum", keyword: "enum", params: { allowedValues: schema739.anyOf[0].enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -33670,7 +35008,7 @@ function validate478(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "asc" || data0 === "desc")) {
-        const err5 = { instancePath: instancePath + "/order", schemaPath: "#/$defs/SortOrderOptions/properties/order/enum", keyword: "enum", params: { allowedValues: schema718.properties.order.enum }, message: "must be equal to one of the allowed values" };
+        const err5 = { instancePath: instancePath + "/order", schemaPath: "#/$defs/SortOrderOptions/properties/order/enum", keyword: "enum", params: { allowedValues: schema740.properties.order.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -33691,7 +35029,7 @@ function validate478(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "_first" || data1 === "_last")) {
-        const err7 = { instancePath: instancePath + "/missing", schemaPath: "#/$defs/SortOrderOptions/properties/missing/enum", keyword: "enum", params: { allowedValues: schema718.properties.missing.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/missing", schemaPath: "#/$defs/SortOrderOptions/properties/missing/enum", keyword: "enum", params: { allowedValues: schema740.properties.missing.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -33747,15 +35085,15 @@ function validate478(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate478.errors = vErrors;
+  validate487.errors = vErrors;
   evaluated0.props = props0;
   return errors === 0;
 }
-validate478.evaluated = { dynamicProps: true, dynamicItems: false };
-function validate477(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate487.evaluated = { dynamicProps: true, dynamicItems: false };
+function validate486(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate477.evaluated;
+  const evaluated0 = validate486.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -33782,7 +35120,7 @@ function validate477(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema716.properties, key0)) {
+      if (!func3.call(schema738.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -33793,206 +35131,206 @@ function validate477(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._score !== undefined && func3.call(data, "_score")) {
-      if (!validate478(data._score, { instancePath: instancePath + "/_score", parentData: data, parentDataProperty: "_score", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data._score, { instancePath: instancePath + "/_score", parentData: data, parentDataProperty: "_score", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate478(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate478(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate478(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate478(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate478(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate478(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate478(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate478(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate478(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate478(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate478(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate478(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate478(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate478(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate478(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate478(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate478(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate478(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate478(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate478(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate478(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate478(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate478(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate478(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate478(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate478(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate478(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate478(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate478(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate478(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate478(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate478(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate478(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
+      if (!validate487(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
@@ -34005,14 +35343,14 @@ function validate477(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate477.errors = vErrors;
+  validate486.errors = vErrors;
   return errors === 0;
 }
-validate477.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate476(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate486.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate485(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate476.evaluated;
+  const evaluated0 = validate485.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -34062,7 +35400,7 @@ function validate476(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "_score" || data0 === "planId" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SortField/enum", keyword: "enum", params: { allowedValues: schema715.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SortField/enum", keyword: "enum", params: { allowedValues: schema737.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -34074,8 +35412,8 @@ function validate476(data, { instancePath = "", parentData, parentDataProperty, 
         valid3 = valid3 || _valid1;
         const _mark1 = errors;
         const _errs9 = errors;
-        if (!validate477(data0, { instancePath: instancePath + "/" + i0, parentData: data, parentDataProperty: i0, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate477.errors : append(vErrors, validate477.errors);
+        if (!validate486(data0, { instancePath: instancePath + "/" + i0, parentData: data, parentDataProperty: i0, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate486.errors : append(vErrors, validate486.errors);
           errors = vErrors.length;
         }
         var _valid2 = _errs9 === errors;
@@ -34149,16 +35487,16 @@ function validate476(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate476.errors = vErrors;
+  validate485.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate476.evaluated = { dynamicProps: false, dynamicItems: true };
-var schema719 = { type: "object", additionalProperties: false, required: ["fields"], properties: { fields: { $ref: "#/$defs/HighlightFields" }, pre_tags: { $ref: "#/$defs/HighlightTags" }, post_tags: { $ref: "#/$defs/HighlightTags" }, encoder: { type: "string", enum: ["default", "html"] } } };
-function validate516(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate485.evaluated = { dynamicProps: false, dynamicItems: true };
+var schema741 = { type: "object", additionalProperties: false, required: ["fields"], properties: { fields: { $ref: "#/$defs/HighlightFields" }, pre_tags: { $ref: "#/$defs/HighlightTags" }, post_tags: { $ref: "#/$defs/HighlightTags" }, encoder: { type: "string", enum: ["default", "html"] } } };
+function validate525(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate516.evaluated;
+  const evaluated0 = validate525.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -34371,14 +35709,14 @@ function validate516(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate516.errors = vErrors;
+  validate525.errors = vErrors;
   return errors === 0;
 }
-validate516.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate515(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate525.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate524(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate515.evaluated;
+  const evaluated0 = validate524.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -34407,8 +35745,8 @@ function validate515(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.fields !== undefined && func3.call(data, "fields")) {
-      if (!validate516(data.fields, { instancePath: instancePath + "/fields", parentData: data, parentDataProperty: "fields", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate516.errors : append(vErrors, validate516.errors);
+      if (!validate525(data.fields, { instancePath: instancePath + "/fields", parentData: data, parentDataProperty: "fields", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate525.errors : append(vErrors, validate525.errors);
         errors = vErrors.length;
       }
     }
@@ -34646,7 +35984,7 @@ function validate515(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data5 === "default" || data5 === "html")) {
-        const err21 = { instancePath: instancePath + "/encoder", schemaPath: "#/properties/encoder/enum", keyword: "enum", params: { allowedValues: schema719.properties.encoder.enum }, message: "must be equal to one of the allowed values" };
+        const err21 = { instancePath: instancePath + "/encoder", schemaPath: "#/properties/encoder/enum", keyword: "enum", params: { allowedValues: schema741.properties.encoder.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err21];
         } else {
@@ -34664,15 +36002,15 @@ function validate515(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate515.errors = vErrors;
+  validate524.errors = vErrors;
   return errors === 0;
 }
-validate515.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema726 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate521(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate524.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema748 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate530(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate521.evaluated;
+  const evaluated0 = validate530.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -34718,7 +36056,7 @@ function validate521(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema726.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema748.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -34762,15 +36100,15 @@ function validate521(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate521.errors = vErrors;
+  validate530.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate521.evaluated = { dynamicProps: false, dynamicItems: true };
-function validate520(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate530.evaluated = { dynamicProps: false, dynamicItems: true };
+function validate529(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate520.evaluated;
+  const evaluated0 = validate529.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -34790,14 +36128,14 @@ function validate520(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.includes !== undefined && func3.call(data, "includes")) {
-      if (!validate521(data.includes, { instancePath: instancePath + "/includes", parentData: data, parentDataProperty: "includes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate521.errors : append(vErrors, validate521.errors);
+      if (!validate530(data.includes, { instancePath: instancePath + "/includes", parentData: data, parentDataProperty: "includes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate530.errors : append(vErrors, validate530.errors);
         errors = vErrors.length;
       }
     }
     if (data.excludes !== undefined && func3.call(data, "excludes")) {
-      if (!validate521(data.excludes, { instancePath: instancePath + "/excludes", parentData: data, parentDataProperty: "excludes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate521.errors : append(vErrors, validate521.errors);
+      if (!validate530(data.excludes, { instancePath: instancePath + "/excludes", parentData: data, parentDataProperty: "excludes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate530.errors : append(vErrors, validate530.errors);
         errors = vErrors.length;
       }
     }
@@ -34810,14 +36148,14 @@ function validate520(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate520.errors = vErrors;
+  validate529.errors = vErrors;
   return errors === 0;
 }
-validate520.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate519(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate529.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate528(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate519.evaluated;
+  const evaluated0 = validate528.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -34851,7 +36189,7 @@ function validate519(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "_org" || data === "objectId" || data === "objectType" || data === "planType" || data === "creationDate" || data === "planName" || data === "issuer" || data === "planYear" || data === "validFrom" || data === "validTo" || data === "state" || data === "market" || data === "metalLevel" || data === "birthCost" || data === "diabetesCost" || data === "fractureCost" || data === "deductible" || data === "copay" || data === "familyDeductible" || data === "drugDeductible" || data === "familyDrugDeductible" || data === "outOfPocketLimit" || data === "familyOutOfPocketLimit" || data === "familyDeductiblePerPerson" || data === "familyDrugDeductiblePerPerson" || data === "familyOutOfPocketLimitPerPerson" || data === "name" || data === "code" || data === "covered" || data === "coinsurance" || data === "deductibleApplies")) {
-    const err2 = { instancePath, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema726.enum }, message: "must be equal to one of the allowed values" };
+    const err2 = { instancePath, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema748.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err2];
     } else {
@@ -34902,7 +36240,7 @@ function validate519(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err5 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema726.enum }, message: "must be equal to one of the allowed values" };
+          const err5 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema748.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err5];
           } else {
@@ -34950,8 +36288,8 @@ function validate519(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid2;
   const _mark3 = errors;
   const _errs14 = errors;
-  if (!validate520(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate520.errors : append(vErrors, validate520.errors);
+  if (!validate529(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate529.errors : append(vErrors, validate529.errors);
     errors = vErrors.length;
   }
   var _valid4 = _errs14 === errors;
@@ -34992,16 +36330,16 @@ function validate519(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate519.errors = vErrors;
+  validate528.errors = vErrors;
   evaluated0.props = props0;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate519.evaluated = { dynamicProps: true, dynamicItems: true };
-function validate475(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate528.evaluated = { dynamicProps: true, dynamicItems: true };
+function validate484(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate475.evaluated;
+  const evaluated0 = validate484.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -35093,20 +36431,20 @@ function validate475(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
-      if (!validate476(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate476.errors : append(vErrors, validate476.errors);
+      if (!validate485(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate485.errors : append(vErrors, validate485.errors);
         errors = vErrors.length;
       }
     }
     if (data.highlight !== undefined && func3.call(data, "highlight")) {
-      if (!validate515(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate524(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate524.errors : append(vErrors, validate524.errors);
         errors = vErrors.length;
       }
     }
     if (data._source !== undefined && func3.call(data, "_source")) {
-      if (!validate519(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate519.errors : append(vErrors, validate519.errors);
+      if (!validate528(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
@@ -35119,14 +36457,14 @@ function validate475(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate475.errors = vErrors;
+  validate484.errors = vErrors;
   return errors === 0;
 }
-validate475.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate474(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate484.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate483(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate474.evaluated;
+  const evaluated0 = validate483.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -35175,7 +36513,7 @@ function validate474(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema711.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema733.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -35202,7 +36540,7 @@ function validate474(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data2 === "none" || data2 === "avg" || data2 === "sum" || data2 === "max" || data2 === "min")) {
-        const err6 = { instancePath: instancePath + "/score_mode", schemaPath: "#/properties/score_mode/enum", keyword: "enum", params: { allowedValues: schema710.properties.score_mode.enum }, message: "must be equal to one of the allowed values" };
+        const err6 = { instancePath: instancePath + "/score_mode", schemaPath: "#/properties/score_mode/enum", keyword: "enum", params: { allowedValues: schema732.properties.score_mode.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err6];
         } else {
@@ -35276,8 +36614,8 @@ function validate474(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.inner_hits !== undefined && func3.call(data, "inner_hits")) {
-      if (!validate475(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate475.errors : append(vErrors, validate475.errors);
+      if (!validate484(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate484.errors : append(vErrors, validate484.errors);
         errors = vErrors.length;
       }
     }
@@ -35321,15 +36659,15 @@ function validate474(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate474.errors = vErrors;
+  validate483.errors = vErrors;
   return errors === 0;
 }
-validate474.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema733 = { type: "string", enum: ["plan", "linkedPlanService", "linkedPlanServices"] };
-function validate528(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate483.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema755 = { type: "string", enum: ["plan", "linkedPlanService", "linkedPlanServices"] };
+function validate537(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate528.evaluated;
+  const evaluated0 = validate537.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -35378,7 +36716,7 @@ function validate528(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "plan" || data0 === "linkedPlanService" || data0 === "linkedPlanServices")) {
-        const err4 = { instancePath: instancePath + "/parent_type", schemaPath: "#/$defs/ParentRelation/enum", keyword: "enum", params: { allowedValues: schema733.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/parent_type", schemaPath: "#/$defs/ParentRelation/enum", keyword: "enum", params: { allowedValues: schema755.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -35405,8 +36743,8 @@ function validate528(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.inner_hits !== undefined && func3.call(data, "inner_hits")) {
-      if (!validate475(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate475.errors : append(vErrors, validate475.errors);
+      if (!validate484(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate484.errors : append(vErrors, validate484.errors);
         errors = vErrors.length;
       }
     }
@@ -35450,14 +36788,14 @@ function validate528(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate528.errors = vErrors;
+  validate537.errors = vErrors;
   return errors === 0;
 }
-validate528.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate531(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate537.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate540(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate531.evaluated;
+  const evaluated0 = validate540.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -35506,7 +36844,7 @@ function validate531(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema711.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema733.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -35595,14 +36933,14 @@ function validate531(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate531.errors = vErrors;
+  validate540.errors = vErrors;
   return errors === 0;
 }
-validate531.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate533(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate540.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate542(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate533.evaluated;
+  const evaluated0 = validate542.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -35661,14 +36999,14 @@ function validate533(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate533.errors = vErrors;
+  validate542.errors = vErrors;
   return errors === 0;
 }
-validate533.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate289(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate542.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate298(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate289.evaluated;
+  const evaluated0 = validate298.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -35695,7 +37033,7 @@ function validate289(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema621.properties, key0)) {
+      if (!func3.call(schema643.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["match", "match_phrase", "multi_match", "term", "terms", "range", "exists", "prefix", "ids", "bool", "has_child", "has_parent", "parent_id", "match_all"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -35706,86 +37044,86 @@ function validate289(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.match !== undefined && func3.call(data, "match")) {
-      if (!validate290(data.match, { instancePath: instancePath + "/match", parentData: data, parentDataProperty: "match", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate290.errors : append(vErrors, validate290.errors);
+      if (!validate299(data.match, { instancePath: instancePath + "/match", parentData: data, parentDataProperty: "match", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate299.errors : append(vErrors, validate299.errors);
         errors = vErrors.length;
       }
     }
     if (data.match_phrase !== undefined && func3.call(data, "match_phrase")) {
-      if (!validate342(data.match_phrase, { instancePath: instancePath + "/match_phrase", parentData: data, parentDataProperty: "match_phrase", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate342.errors : append(vErrors, validate342.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.multi_match !== undefined && func3.call(data, "multi_match")) {
-      if (!validate349(data.multi_match, { instancePath: instancePath + "/multi_match", parentData: data, parentDataProperty: "multi_match", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate349.errors : append(vErrors, validate349.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.term !== undefined && func3.call(data, "term")) {
-      if (!validate351(data.term, { instancePath: instancePath + "/term", parentData: data, parentDataProperty: "term", rootData, dynamicAnchors })) {
+      if (!validate351(data.match_phrase, { instancePath: instancePath + "/match_phrase", parentData: data, parentDataProperty: "match_phrase", rootData, dynamicAnchors })) {
         vErrors = vErrors === null ? validate351.errors : append(vErrors, validate351.errors);
         errors = vErrors.length;
       }
     }
+    if (data.multi_match !== undefined && func3.call(data, "multi_match")) {
+      if (!validate358(data.multi_match, { instancePath: instancePath + "/multi_match", parentData: data, parentDataProperty: "multi_match", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate358.errors : append(vErrors, validate358.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.term !== undefined && func3.call(data, "term")) {
+      if (!validate360(data.term, { instancePath: instancePath + "/term", parentData: data, parentDataProperty: "term", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate360.errors : append(vErrors, validate360.errors);
+        errors = vErrors.length;
+      }
+    }
     if (data.terms !== undefined && func3.call(data, "terms")) {
-      if (!validate403(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate403.errors : append(vErrors, validate403.errors);
+      if (!validate412(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate412.errors : append(vErrors, validate412.errors);
         errors = vErrors.length;
       }
     }
     if (data.range !== undefined && func3.call(data, "range")) {
-      if (!validate424(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate424.errors : append(vErrors, validate424.errors);
+      if (!validate433(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate433.errors : append(vErrors, validate433.errors);
         errors = vErrors.length;
       }
     }
     if (data.exists !== undefined && func3.call(data, "exists")) {
-      if (!validate447(data.exists, { instancePath: instancePath + "/exists", parentData: data, parentDataProperty: "exists", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate456(data.exists, { instancePath: instancePath + "/exists", parentData: data, parentDataProperty: "exists", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate456.errors : append(vErrors, validate456.errors);
         errors = vErrors.length;
       }
     }
     if (data.prefix !== undefined && func3.call(data, "prefix")) {
-      if (!validate449(data.prefix, { instancePath: instancePath + "/prefix", parentData: data, parentDataProperty: "prefix", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate458(data.prefix, { instancePath: instancePath + "/prefix", parentData: data, parentDataProperty: "prefix", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate458.errors : append(vErrors, validate458.errors);
         errors = vErrors.length;
       }
     }
     if (data.ids !== undefined && func3.call(data, "ids")) {
-      if (!validate464(data.ids, { instancePath: instancePath + "/ids", parentData: data, parentDataProperty: "ids", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate464.errors : append(vErrors, validate464.errors);
+      if (!validate473(data.ids, { instancePath: instancePath + "/ids", parentData: data, parentDataProperty: "ids", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate473.errors : append(vErrors, validate473.errors);
         errors = vErrors.length;
       }
     }
     if (data.bool !== undefined && func3.call(data, "bool")) {
-      if (!validate467(data.bool, { instancePath: instancePath + "/bool", parentData: data, parentDataProperty: "bool", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate467.errors : append(vErrors, validate467.errors);
+      if (!validate476(data.bool, { instancePath: instancePath + "/bool", parentData: data, parentDataProperty: "bool", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate476.errors : append(vErrors, validate476.errors);
         errors = vErrors.length;
       }
     }
     if (data.has_child !== undefined && func3.call(data, "has_child")) {
-      if (!validate474(data.has_child, { instancePath: instancePath + "/has_child", parentData: data, parentDataProperty: "has_child", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate474.errors : append(vErrors, validate474.errors);
+      if (!validate483(data.has_child, { instancePath: instancePath + "/has_child", parentData: data, parentDataProperty: "has_child", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate483.errors : append(vErrors, validate483.errors);
         errors = vErrors.length;
       }
     }
     if (data.has_parent !== undefined && func3.call(data, "has_parent")) {
-      if (!validate528(data.has_parent, { instancePath: instancePath + "/has_parent", parentData: data, parentDataProperty: "has_parent", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
+      if (!validate537(data.has_parent, { instancePath: instancePath + "/has_parent", parentData: data, parentDataProperty: "has_parent", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate537.errors : append(vErrors, validate537.errors);
         errors = vErrors.length;
       }
     }
     if (data.parent_id !== undefined && func3.call(data, "parent_id")) {
-      if (!validate531(data.parent_id, { instancePath: instancePath + "/parent_id", parentData: data, parentDataProperty: "parent_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
+      if (!validate540(data.parent_id, { instancePath: instancePath + "/parent_id", parentData: data, parentDataProperty: "parent_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate540.errors : append(vErrors, validate540.errors);
         errors = vErrors.length;
       }
     }
     if (data.match_all !== undefined && func3.call(data, "match_all")) {
-      if (!validate533(data.match_all, { instancePath: instancePath + "/match_all", parentData: data, parentDataProperty: "match_all", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate533.errors : append(vErrors, validate533.errors);
+      if (!validate542(data.match_all, { instancePath: instancePath + "/match_all", parentData: data, parentDataProperty: "match_all", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
         errors = vErrors.length;
       }
     }
@@ -35798,17 +37136,17 @@ function validate289(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate289.errors = vErrors;
+  validate298.errors = vErrors;
   return errors === 0;
 }
-validate289.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema743 = { type: "object", additionalProperties: false, properties: { terms: { $ref: "#/$defs/TermsAggregation" }, stats: { $ref: "#/$defs/StatsAggregation" }, percentiles: { $ref: "#/$defs/PercentilesAggregation" }, range: { $ref: "#/$defs/RangeAggregation" }, histogram: { $ref: "#/$defs/HistogramAggregation" }, date_histogram: { $ref: "#/$defs/DateHistogramAggregation" }, filter: { $ref: "#/$defs/SearchQuery" }, children: { $ref: "#/$defs/JoinAggregation" }, parent: { $ref: "#/$defs/JoinAggregation" }, aggs: { $ref: "#/$defs/SearchAggregations" } } };
-var schema744 = { type: "object", additionalProperties: false, required: ["field"], properties: { field: { $ref: "#/$defs/GroupField" }, size: { type: "integer", minimum: 1, maximum: 100 }, missing: { anyOf: [{ title: "a text", $ref: "#/$defs/SearchText" }, { title: "a number", type: "number" }, { title: "a boolean", type: "boolean" }] }, order: { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _count: { type: "string", enum: ["desc"] }, _key: { type: "string", enum: ["asc", "desc"] } } } } };
-var schema745 = { type: "string", enum: ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate539(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate298.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema765 = { type: "object", additionalProperties: false, properties: { terms: { $ref: "#/$defs/TermsAggregation" }, stats: { $ref: "#/$defs/StatsAggregation" }, percentiles: { $ref: "#/$defs/PercentilesAggregation" }, range: { $ref: "#/$defs/RangeAggregation" }, histogram: { $ref: "#/$defs/HistogramAggregation" }, date_histogram: { $ref: "#/$defs/DateHistogramAggregation" }, filter: { $ref: "#/$defs/SearchQuery" }, children: { $ref: "#/$defs/JoinAggregation" }, parent: { $ref: "#/$defs/JoinAggregation" }, aggs: { $ref: "#/$defs/SearchAggregations" } } };
+var schema766 = { type: "object", additionalProperties: false, required: ["field"], properties: { field: { $ref: "#/$defs/GroupField" }, size: { type: "integer", minimum: 1, maximum: 100 }, missing: { anyOf: [{ title: "a text", $ref: "#/$defs/SearchText" }, { title: "a number", type: "number" }, { title: "a boolean", type: "boolean" }] }, order: { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _count: { type: "string", enum: ["desc"] }, _key: { type: "string", enum: ["asc", "desc"] } } } } };
+var schema767 = { type: "string", enum: ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate548(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate539.evaluated;
+  const evaluated0 = validate548.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -35848,7 +37186,7 @@ function validate539(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planId" || data0 === "relation" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/GroupField/enum", keyword: "enum", params: { allowedValues: schema745.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/GroupField/enum", keyword: "enum", params: { allowedValues: schema767.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -36038,7 +37376,7 @@ function validate539(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data4 === "desc")) {
-            const err18 = { instancePath: instancePath + "/order/_count", schemaPath: "#/properties/order/properties/_count/enum", keyword: "enum", params: { allowedValues: schema744.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" };
+            const err18 = { instancePath: instancePath + "/order/_count", schemaPath: "#/properties/order/properties/_count/enum", keyword: "enum", params: { allowedValues: schema766.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err18];
             } else {
@@ -36059,7 +37397,7 @@ function validate539(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data5 === "asc" || data5 === "desc")) {
-            const err20 = { instancePath: instancePath + "/order/_key", schemaPath: "#/properties/order/properties/_key/enum", keyword: "enum", params: { allowedValues: schema744.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" };
+            const err20 = { instancePath: instancePath + "/order/_key", schemaPath: "#/properties/order/properties/_key/enum", keyword: "enum", params: { allowedValues: schema766.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err20];
             } else {
@@ -36087,15 +37425,15 @@ function validate539(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate539.errors = vErrors;
+  validate548.errors = vErrors;
   return errors === 0;
 }
-validate539.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema748 = { type: "string", enum: ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
-function validate541(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate548.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema770 = { type: "string", enum: ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
+function validate550(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate541.evaluated;
+  const evaluated0 = validate550.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -36135,7 +37473,7 @@ function validate541(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema748.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema770.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -36153,14 +37491,14 @@ function validate541(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate541.errors = vErrors;
+  validate550.errors = vErrors;
   return errors === 0;
 }
-validate541.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate543(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate550.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate552(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate543.evaluated;
+  const evaluated0 = validate552.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -36200,7 +37538,7 @@ function validate543(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema748.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema770.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -36320,14 +37658,14 @@ function validate543(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate543.errors = vErrors;
+  validate552.errors = vErrors;
   return errors === 0;
 }
-validate543.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate545(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate552.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate554(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate545.evaluated;
+  const evaluated0 = validate554.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -36376,7 +37714,7 @@ function validate545(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err4 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema748.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema770.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -36562,14 +37900,14 @@ function validate545(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate545.errors = vErrors;
+  validate554.errors = vErrors;
   return errors === 0;
 }
-validate545.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate547(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate554.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate556(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate547.evaluated;
+  const evaluated0 = validate556.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -36627,7 +37965,7 @@ function validate547(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema748.enum }, message: "must be equal to one of the allowed values" };
+        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema770.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -36765,16 +38103,16 @@ function validate547(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate547.errors = vErrors;
+  validate556.errors = vErrors;
   return errors === 0;
 }
-validate547.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema756 = { type: "object", additionalProperties: false, required: ["field", "calendar_interval", "hard_bounds"], properties: { field: { $ref: "#/$defs/DateField" }, calendar_interval: { type: "string", enum: ["day", "week", "month", "quarter", "year"] }, min_doc_count: { type: "integer", minimum: 0, maximum: 1e6 }, hard_bounds: { type: "object", additionalProperties: false, required: ["min", "max"], properties: { min: { $ref: "#/$defs/CalendarDate" }, max: { $ref: "#/$defs/CalendarDate" } } } } };
-var schema757 = { type: "string", enum: ["creationDate", "validFrom", "validTo"] };
-function validate549(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate556.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema778 = { type: "object", additionalProperties: false, required: ["field", "calendar_interval", "hard_bounds"], properties: { field: { $ref: "#/$defs/DateField" }, calendar_interval: { type: "string", enum: ["day", "week", "month", "quarter", "year"] }, min_doc_count: { type: "integer", minimum: 0, maximum: 1e6 }, hard_bounds: { type: "object", additionalProperties: false, required: ["min", "max"], properties: { min: { $ref: "#/$defs/CalendarDate" }, max: { $ref: "#/$defs/CalendarDate" } } } } };
+var schema779 = { type: "string", enum: ["creationDate", "validFrom", "validTo"] };
+function validate558(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate549.evaluated;
+  const evaluated0 = validate558.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -36832,7 +38170,7 @@ function validate549(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "creationDate" || data0 === "validFrom" || data0 === "validTo")) {
-        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/DateField/enum", keyword: "enum", params: { allowedValues: schema757.enum }, message: "must be equal to one of the allowed values" };
+        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/DateField/enum", keyword: "enum", params: { allowedValues: schema779.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -36853,7 +38191,7 @@ function validate549(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "day" || data1 === "week" || data1 === "month" || data1 === "quarter" || data1 === "year")) {
-        const err7 = { instancePath: instancePath + "/calendar_interval", schemaPath: "#/properties/calendar_interval/enum", keyword: "enum", params: { allowedValues: schema756.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/calendar_interval", schemaPath: "#/properties/calendar_interval/enum", keyword: "enum", params: { allowedValues: schema778.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -37169,14 +38507,14 @@ function validate549(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate549.errors = vErrors;
+  validate558.errors = vErrors;
   return errors === 0;
 }
-validate549.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate552(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate558.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate561(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate552.evaluated;
+  const evaluated0 = validate561.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -37216,7 +38554,7 @@ function validate552(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err3 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema711.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema733.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -37234,15 +38572,15 @@ function validate552(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate552.errors = vErrors;
+  validate561.errors = vErrors;
   return errors === 0;
 }
-validate552.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var wrapper4 = { validate: validate537 };
-function validate538(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate561.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var wrapper4 = { validate: validate546 };
+function validate547(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate538.evaluated;
+  const evaluated0 = validate547.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -37251,7 +38589,7 @@ function validate538(data, { instancePath = "", parentData, parentDataProperty, 
   }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema743.properties, key0)) {
+      if (!func3.call(schema765.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["terms", "stats", "percentiles", "range", "histogram", "date_histogram", "filter", "children", "parent", "aggs"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -37262,56 +38600,56 @@ function validate538(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.terms !== undefined && func3.call(data, "terms")) {
-      if (!validate539(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate539.errors : append(vErrors, validate539.errors);
+      if (!validate548(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate548.errors : append(vErrors, validate548.errors);
         errors = vErrors.length;
       }
     }
     if (data.stats !== undefined && func3.call(data, "stats")) {
-      if (!validate541(data.stats, { instancePath: instancePath + "/stats", parentData: data, parentDataProperty: "stats", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate541.errors : append(vErrors, validate541.errors);
+      if (!validate550(data.stats, { instancePath: instancePath + "/stats", parentData: data, parentDataProperty: "stats", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate550.errors : append(vErrors, validate550.errors);
         errors = vErrors.length;
       }
     }
     if (data.percentiles !== undefined && func3.call(data, "percentiles")) {
-      if (!validate543(data.percentiles, { instancePath: instancePath + "/percentiles", parentData: data, parentDataProperty: "percentiles", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate543.errors : append(vErrors, validate543.errors);
+      if (!validate552(data.percentiles, { instancePath: instancePath + "/percentiles", parentData: data, parentDataProperty: "percentiles", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate552.errors : append(vErrors, validate552.errors);
         errors = vErrors.length;
       }
     }
     if (data.range !== undefined && func3.call(data, "range")) {
-      if (!validate545(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate545.errors : append(vErrors, validate545.errors);
+      if (!validate554(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate554.errors : append(vErrors, validate554.errors);
         errors = vErrors.length;
       }
     }
     if (data.histogram !== undefined && func3.call(data, "histogram")) {
-      if (!validate547(data.histogram, { instancePath: instancePath + "/histogram", parentData: data, parentDataProperty: "histogram", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate547.errors : append(vErrors, validate547.errors);
+      if (!validate556(data.histogram, { instancePath: instancePath + "/histogram", parentData: data, parentDataProperty: "histogram", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate556.errors : append(vErrors, validate556.errors);
         errors = vErrors.length;
       }
     }
     if (data.date_histogram !== undefined && func3.call(data, "date_histogram")) {
-      if (!validate549(data.date_histogram, { instancePath: instancePath + "/date_histogram", parentData: data, parentDataProperty: "date_histogram", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate549.errors : append(vErrors, validate549.errors);
+      if (!validate558(data.date_histogram, { instancePath: instancePath + "/date_histogram", parentData: data, parentDataProperty: "date_histogram", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate558.errors : append(vErrors, validate558.errors);
         errors = vErrors.length;
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate289(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate298(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate298.errors : append(vErrors, validate298.errors);
         errors = vErrors.length;
       }
     }
     if (data.children !== undefined && func3.call(data, "children")) {
-      if (!validate552(data.children, { instancePath: instancePath + "/children", parentData: data, parentDataProperty: "children", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate552.errors : append(vErrors, validate552.errors);
+      if (!validate561(data.children, { instancePath: instancePath + "/children", parentData: data, parentDataProperty: "children", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate561.errors : append(vErrors, validate561.errors);
         errors = vErrors.length;
       }
     }
     if (data.parent !== undefined && func3.call(data, "parent")) {
-      if (!validate552(data.parent, { instancePath: instancePath + "/parent", parentData: data, parentDataProperty: "parent", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate552.errors : append(vErrors, validate552.errors);
+      if (!validate561(data.parent, { instancePath: instancePath + "/parent", parentData: data, parentDataProperty: "parent", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate561.errors : append(vErrors, validate561.errors);
         errors = vErrors.length;
       }
     }
@@ -37330,14 +38668,14 @@ function validate538(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate538.errors = vErrors;
+  validate547.errors = vErrors;
   return errors === 0;
 }
-validate538.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate537(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate547.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate546(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate537.evaluated;
+  const evaluated0 = validate546.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -37405,8 +38743,8 @@ function validate537(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     for (const key1 of Object.keys(data)) {
-      if (!validate538(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate538.errors : append(vErrors, validate538.errors);
+      if (!validate547(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate547.errors : append(vErrors, validate547.errors);
         errors = vErrors.length;
       }
     }
@@ -37419,14 +38757,14 @@ function validate537(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate537.errors = vErrors;
+  validate546.errors = vErrors;
   return errors === 0;
 }
-validate537.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1155(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate546.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1172(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1155.evaluated;
+  const evaluated0 = validate1172.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -37435,7 +38773,7 @@ function validate1155(data, { instancePath = "", parentData, parentDataProperty,
   }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema620.properties, key0)) {
+      if (!func3.call(schema642.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "size", "sort", "aggs", "highlight", "_source", "track_total_hits", "paged", "cursor"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -37446,8 +38784,8 @@ function validate1155(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
-      if (!validate289(data.query, { instancePath: instancePath + "/query", parentData: data, parentDataProperty: "query", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+      if (!validate298(data.query, { instancePath: instancePath + "/query", parentData: data, parentDataProperty: "query", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate298.errors : append(vErrors, validate298.errors);
         errors = vErrors.length;
       }
     }
@@ -37484,26 +38822,26 @@ function validate1155(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
-      if (!validate476(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate476.errors : append(vErrors, validate476.errors);
+      if (!validate485(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate485.errors : append(vErrors, validate485.errors);
         errors = vErrors.length;
       }
     }
     if (data.aggs !== undefined && func3.call(data, "aggs")) {
-      if (!validate537(data.aggs, { instancePath: instancePath + "/aggs", parentData: data, parentDataProperty: "aggs", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate537.errors : append(vErrors, validate537.errors);
+      if (!validate546(data.aggs, { instancePath: instancePath + "/aggs", parentData: data, parentDataProperty: "aggs", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate546.errors : append(vErrors, validate546.errors);
         errors = vErrors.length;
       }
     }
     if (data.highlight !== undefined && func3.call(data, "highlight")) {
-      if (!validate515(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate524(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate524.errors : append(vErrors, validate524.errors);
         errors = vErrors.length;
       }
     }
     if (data._source !== undefined && func3.call(data, "_source")) {
-      if (!validate519(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate519.errors : append(vErrors, validate519.errors);
+      if (!validate528(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
@@ -37642,36 +38980,36 @@ function validate1155(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1155.errors = vErrors;
+  validate1172.errors = vErrors;
   return errors === 0;
 }
-validate1155.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1154(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1172.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1171(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1154.evaluated;
+  const evaluated0 = validate1171.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1155(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1155.errors : append(vErrors, validate1155.errors);
+  if (!validate1172(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1172.errors : append(vErrors, validate1172.errors);
     errors = vErrors.length;
   }
-  validate1154.errors = vErrors;
+  validate1171.errors = vErrors;
   return errors === 0;
 }
-validate1154.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkSearchResult = validate1162;
-var schema999 = { type: "object", additionalProperties: false, required: ["value", "relation"], properties: { value: { type: "integer", minimum: 0 }, relation: { type: "string", enum: ["eq", "gte"] } } };
-var schema1000 = { type: "object", additionalProperties: false, required: ["objectId", "relation", "planId", "revision", "etag", "score"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, relation: { $ref: "#/$defs/Relation" }, planId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, parentId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, score: { type: ["number", "null"] }, sort: { type: "array", items: { type: ["string", "number", "boolean", "null"] } }, source: { type: "object", additionalProperties: true }, highlight: { type: "object", additionalProperties: { type: "array", items: { type: "string" } } }, innerHits: { type: "object", additionalProperties: { $ref: "#/$defs/SearchInnerResult" } } } };
-var wrapper5 = { validate: validate969 };
-function validate970(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1171.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkSearchResult = validate1179;
+var schema1021 = { type: "object", additionalProperties: false, required: ["value", "relation"], properties: { value: { type: "integer", minimum: 0 }, relation: { type: "string", enum: ["eq", "gte"] } } };
+var schema1022 = { type: "object", additionalProperties: false, required: ["objectId", "relation", "planId", "revision", "etag", "score"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, relation: { $ref: "#/$defs/Relation" }, planId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, parentId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, score: { type: ["number", "null"] }, sort: { type: "array", items: { type: ["string", "number", "boolean", "null"] } }, source: { type: "object", additionalProperties: true }, highlight: { type: "object", additionalProperties: { type: "array", items: { type: "string" } } }, innerHits: { type: "object", additionalProperties: { $ref: "#/$defs/SearchInnerResult" } } } };
+var wrapper5 = { validate: validate978 };
+function validate979(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate970.evaluated;
+  const evaluated0 = validate979.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -37775,7 +39113,7 @@ function validate970(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data2 === "eq" || data2 === "gte")) {
-            const err9 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema999.properties.relation.enum }, message: "must be equal to one of the allowed values" };
+            const err9 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema1021.properties.relation.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err9];
             } else {
@@ -37871,14 +39209,14 @@ function validate970(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate970.errors = vErrors;
+  validate979.errors = vErrors;
   return errors === 0;
 }
-validate970.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate969(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate979.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate978(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate969.evaluated;
+  const evaluated0 = validate978.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -37941,7 +39279,7 @@ function validate969(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1000.properties, key0)) {
+      if (!func3.call(schema1022.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "relation", "planId", "_org", "parentId", "revision", "etag", "score", "sort", "source", "highlight", "innerHits"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -38003,7 +39341,7 @@ function validate969(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "plan" || data1 === "planCostShare" || data1 === "linkedPlanService" || data1 === "linkedService" || data1 === "planserviceCostShare" || data1 === "benefit" || data1 === "planCostShares" || data1 === "linkedPlanServices" || data1 === "planserviceCostShares" || data1 === "benefits")) {
-        const err12 = { instancePath: instancePath + "/relation", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema657.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/relation", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema679.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -38189,7 +39527,7 @@ function validate969(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.score !== undefined && func3.call(data, "score")) {
       let data7 = data.score;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        const err30 = { instancePath: instancePath + "/score", schemaPath: "#/properties/score/type", keyword: "type", params: { type: schema1000.properties.score.type }, message: "must be number,null" };
+        const err30 = { instancePath: instancePath + "/score", schemaPath: "#/properties/score/type", keyword: "type", params: { type: schema1022.properties.score.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err30];
         } else {
@@ -38205,7 +39543,7 @@ function validate969(data, { instancePath = "", parentData, parentDataProperty, 
         for (let i0 = 0;i0 < len0; i0++) {
           let data9 = data8[i0];
           if (typeof data9 !== "string" && !(typeof data9 == "number" && isFinite(data9)) && typeof data9 !== "boolean" && data9 !== null) {
-            const err31 = { instancePath: instancePath + "/sort/" + i0, schemaPath: "#/properties/sort/items/type", keyword: "type", params: { type: schema1000.properties.sort.items.type }, message: "must be string,number,boolean,null" };
+            const err31 = { instancePath: instancePath + "/sort/" + i0, schemaPath: "#/properties/sort/items/type", keyword: "type", params: { type: schema1022.properties.sort.items.type }, message: "must be string,number,boolean,null" };
             if (vErrors === null) {
               vErrors = [err31];
             } else {
@@ -38278,8 +39616,8 @@ function validate969(data, { instancePath = "", parentData, parentDataProperty, 
       let data14 = data.innerHits;
       if (data14 && typeof data14 == "object" && !Array.isArray(data14)) {
         for (const key2 of Object.keys(data14)) {
-          if (!validate970(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate970.errors : append(vErrors, validate970.errors);
+          if (!validate979(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate979.errors : append(vErrors, validate979.errors);
             errors = vErrors.length;
           }
         }
@@ -38302,17 +39640,17 @@ function validate969(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate969.errors = vErrors;
+  validate978.errors = vErrors;
   return errors === 0;
 }
-validate969.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema1011 = { type: "object", additionalProperties: false, properties: { buckets: { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { $ref: "#/$defs/SearchBucket" } } }, otherDocCount: { type: "integer", minimum: 0 }, docCount: { type: "integer", minimum: 0 }, count: { type: "integer", minimum: 0 }, min: { type: ["number", "null"] }, max: { type: ["number", "null"] }, avg: { type: ["number", "null"] }, sum: { type: "number" }, percentiles: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { type: "object", additionalProperties: false, required: ["percent", "value"], properties: { percent: { type: "number", minimum: 0, maximum: 100 }, value: { type: ["number", "null"] } } } } }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
-var schema1012 = { type: "object", additionalProperties: false, required: ["key", "docCount"], properties: { key: { type: ["string", "number", "boolean"] }, from: { type: "number" }, to: { type: "number" }, docCount: { type: "integer", minimum: 0 }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
-var wrapper6 = { validate: validate973 };
-function validate975(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate978.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var schema1033 = { type: "object", additionalProperties: false, properties: { buckets: { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { $ref: "#/$defs/SearchBucket" } } }, otherDocCount: { type: "integer", minimum: 0 }, docCount: { type: "integer", minimum: 0 }, count: { type: "integer", minimum: 0 }, min: { type: ["number", "null"] }, max: { type: ["number", "null"] }, avg: { type: ["number", "null"] }, sum: { type: "number" }, percentiles: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { type: "object", additionalProperties: false, required: ["percent", "value"], properties: { percent: { type: "number", minimum: 0, maximum: 100 }, value: { type: ["number", "null"] } } } } }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
+var schema1034 = { type: "object", additionalProperties: false, required: ["key", "docCount"], properties: { key: { type: ["string", "number", "boolean"] }, from: { type: "number" }, to: { type: "number" }, docCount: { type: "integer", minimum: 0 }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
+var wrapper6 = { validate: validate982 };
+function validate984(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate975.evaluated;
+  const evaluated0 = validate984.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -38352,7 +39690,7 @@ function validate975(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.key !== undefined && func3.call(data, "key")) {
       let data0 = data.key;
       if (typeof data0 !== "string" && !(typeof data0 == "number" && isFinite(data0)) && typeof data0 !== "boolean") {
-        const err3 = { instancePath: instancePath + "/key", schemaPath: "#/properties/key/type", keyword: "type", params: { type: schema1012.properties.key.type }, message: "must be string,number,boolean" };
+        const err3 = { instancePath: instancePath + "/key", schemaPath: "#/properties/key/type", keyword: "type", params: { type: schema1034.properties.key.type }, message: "must be string,number,boolean" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -38423,14 +39761,14 @@ function validate975(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate975.errors = vErrors;
+  validate984.errors = vErrors;
   return errors === 0;
 }
-validate975.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate974(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate984.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate983(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate974.evaluated;
+  const evaluated0 = validate983.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -38439,7 +39777,7 @@ function validate974(data, { instancePath = "", parentData, parentDataProperty, 
   }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1011.properties, key0)) {
+      if (!func3.call(schema1033.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["buckets", "otherDocCount", "docCount", "count", "min", "max", "avg", "sum", "percentiles", "aggregations"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -38479,8 +39817,8 @@ function validate974(data, { instancePath = "", parentData, parentDataProperty, 
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate975(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate975.errors : append(vErrors, validate975.errors);
+            if (!validate984(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate984.errors : append(vErrors, validate984.errors);
               errors = vErrors.length;
             }
           }
@@ -38589,7 +39927,7 @@ function validate974(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.min !== undefined && func3.call(data, "min")) {
       let data5 = data.min;
       if (!(typeof data5 == "number" && isFinite(data5)) && data5 !== null) {
-        const err11 = { instancePath: instancePath + "/min", schemaPath: "#/properties/min/type", keyword: "type", params: { type: schema1011.properties.min.type }, message: "must be number,null" };
+        const err11 = { instancePath: instancePath + "/min", schemaPath: "#/properties/min/type", keyword: "type", params: { type: schema1033.properties.min.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -38601,7 +39939,7 @@ function validate974(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.max !== undefined && func3.call(data, "max")) {
       let data6 = data.max;
       if (!(typeof data6 == "number" && isFinite(data6)) && data6 !== null) {
-        const err12 = { instancePath: instancePath + "/max", schemaPath: "#/properties/max/type", keyword: "type", params: { type: schema1011.properties.max.type }, message: "must be number,null" };
+        const err12 = { instancePath: instancePath + "/max", schemaPath: "#/properties/max/type", keyword: "type", params: { type: schema1033.properties.max.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -38613,7 +39951,7 @@ function validate974(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.avg !== undefined && func3.call(data, "avg")) {
       let data7 = data.avg;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        const err13 = { instancePath: instancePath + "/avg", schemaPath: "#/properties/avg/type", keyword: "type", params: { type: schema1011.properties.avg.type }, message: "must be number,null" };
+        const err13 = { instancePath: instancePath + "/avg", schemaPath: "#/properties/avg/type", keyword: "type", params: { type: schema1033.properties.avg.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -38729,7 +40067,7 @@ function validate974(data, { instancePath = "", parentData, parentDataProperty, 
               if (data10.value !== undefined && func3.call(data10, "value")) {
                 let data12 = data10.value;
                 if (!(typeof data12 == "number" && isFinite(data12)) && data12 !== null) {
-                  const err22 = { instancePath: instancePath + "/percentiles/" + i1 + "/value", schemaPath: "#/properties/percentiles/else/items/properties/value/type", keyword: "type", params: { type: schema1011.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" };
+                  const err22 = { instancePath: instancePath + "/percentiles/" + i1 + "/value", schemaPath: "#/properties/percentiles/else/items/properties/value/type", keyword: "type", params: { type: schema1033.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" };
                   if (vErrors === null) {
                     vErrors = [err22];
                   } else {
@@ -38796,14 +40134,14 @@ function validate974(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate974.errors = vErrors;
+  validate983.errors = vErrors;
   return errors === 0;
 }
-validate974.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate973(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate983.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate982(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate973.evaluated;
+  const evaluated0 = validate982.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -38812,8 +40150,8 @@ function validate973(data, { instancePath = "", parentData, parentDataProperty, 
   }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!validate974(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate974.errors : append(vErrors, validate974.errors);
+      if (!validate983(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate983.errors : append(vErrors, validate983.errors);
         errors = vErrors.length;
       }
     }
@@ -38826,14 +40164,14 @@ function validate973(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate973.errors = vErrors;
+  validate982.errors = vErrors;
   return errors === 0;
 }
-validate973.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1163(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate982.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1180(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1163.evaluated;
+  const evaluated0 = validate1180.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -39005,7 +40343,7 @@ function validate1163(data, { instancePath = "", parentData, parentDataProperty,
             errors++;
           }
           if (!(data6 === "eq" || data6 === "gte")) {
-            const err15 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema999.properties.relation.enum }, message: "must be equal to one of the allowed values" };
+            const err15 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema1021.properties.relation.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err15];
             } else {
@@ -39054,8 +40392,8 @@ function validate1163(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data7)) {
           const len1 = data7.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate969(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate969.errors : append(vErrors, validate969.errors);
+            if (!validate978(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate978.errors : append(vErrors, validate978.errors);
               errors = vErrors.length;
             }
           }
@@ -39093,8 +40431,8 @@ function validate1163(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.aggregations !== undefined && func3.call(data, "aggregations")) {
-      if (!validate973(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate973.errors : append(vErrors, validate973.errors);
+      if (!validate982(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate982.errors : append(vErrors, validate982.errors);
         errors = vErrors.length;
       }
     }
@@ -39118,33 +40456,33 @@ function validate1163(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1163.errors = vErrors;
+  validate1180.errors = vErrors;
   return errors === 0;
 }
-validate1163.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-function validate1162(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1180.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+function validate1179(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1162.evaluated;
+  const evaluated0 = validate1179.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
   if (evaluated0.dynamicItems) {
     evaluated0.items = undefined;
   }
-  if (!validate1163(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1163.errors : append(vErrors, validate1163.errors);
+  if (!validate1180(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1180.errors : append(vErrors, validate1180.errors);
     errors = vErrors.length;
   }
-  validate1162.errors = vErrors;
+  validate1179.errors = vErrors;
   return errors === 0;
 }
-validate1162.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkState = validate1167;
-function validate1167(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1179.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkState = validate1184;
+function validate1184(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1167.evaluated;
+  const evaluated0 = validate1184.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -39179,16 +40517,16 @@ function validate1167(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1167.errors = vErrors;
+  validate1184.errors = vErrors;
   return errors === 0;
 }
-validate1167.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkSuggestQueryInclude = validate1043;
-var schema1080 = { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["meant"] } } };
-function validate1043(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1184.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkSuggestQueryInclude = validate1056;
+var schema1106 = { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["meant"] } } };
+function validate1056(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1043.evaluated;
+  const evaluated0 = validate1056.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -39234,7 +40572,7 @@ function validate1043(data, { instancePath = "", parentData, parentDataProperty,
           errors++;
         }
         if (!(data0 === "meant")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1080.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1106.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -39278,16 +40616,16 @@ function validate1043(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1043.errors = vErrors;
+  validate1056.errors = vErrors;
   evaluated0.items = items0;
   return errors === 0;
 }
-validate1043.evaluated = { dynamicProps: false, dynamicItems: true };
-var checkSuggestQueryLimit = validate1044;
-function validate1044(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1056.evaluated = { dynamicProps: false, dynamicItems: true };
+var checkSuggestQueryLimit = validate1057;
+function validate1057(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1044.evaluated;
+  const evaluated0 = validate1057.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -39323,15 +40661,15 @@ function validate1044(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1044.errors = vErrors;
+  validate1057.errors = vErrors;
   return errors === 0;
 }
-validate1044.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkSuggestions = validate1168;
-function validate1168(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1057.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkSuggestions = validate1185;
+function validate1185(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1168.evaluated;
+  const evaluated0 = validate1185.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -39713,15 +41051,15 @@ function validate1168(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1168.errors = vErrors;
+  validate1185.errors = vErrors;
   return errors === 0;
 }
-validate1168.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var checkWords = validate1169;
-function validate1169(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1185.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
+var checkWords = validate1186;
+function validate1186(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1169.evaluated;
+  const evaluated0 = validate1186.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -39765,15 +41103,15 @@ function validate1169(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1169.errors = vErrors;
+  validate1186.errors = vErrors;
   return errors === 0;
 }
-validate1169.evaluated = { dynamicProps: false, dynamicItems: false };
-var checkWorkQueue = validate1170;
-function validate1170(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+validate1186.evaluated = { dynamicProps: false, dynamicItems: false };
+var checkWorkQueue = validate1187;
+function validate1187(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1170.evaluated;
+  const evaluated0 = validate1187.evaluated;
   if (evaluated0.dynamicProps) {
     evaluated0.props = undefined;
   }
@@ -39790,7 +41128,7 @@ function validate1170(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "search" || data === "history")) {
-    const err1 = { instancePath, schemaPath: "components#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema569.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "components#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema591.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -39798,10 +41136,10 @@ function validate1170(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1170.errors = vErrors;
+  validate1187.errors = vErrors;
   return errors === 0;
 }
-validate1170.evaluated = { dynamicProps: false, dynamicItems: false };
+validate1187.evaluated = { dynamicProps: false, dynamicItems: false };
 var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
 var checkAge2 = listFaults(checkAge, patternWords);
 var checkAmount2 = listFaults(checkAmount, patternWords);
@@ -39847,8 +41185,13 @@ var checkListPlansQuerySort2 = listFaults(checkListPlansQuerySort, patternWords)
 var checkListPlansQueryState2 = listFaults(checkListPlansQueryState, patternWords);
 var checkListPlansQueryVariant2 = listFaults(checkListPlansQueryVariant, patternWords);
 var checkListPlansQueryZipCode2 = listFaults(checkListPlansQueryZipCode, patternWords);
+var checkListPositionsQueryAge2 = listFaults(checkListPositionsQueryAge, patternWords);
+var checkListPositionsQueryExchange2 = listFaults(checkListPositionsQueryExchange, patternWords);
+var checkListPositionsQueryMarket2 = listFaults(checkListPositionsQueryMarket, patternWords);
+var checkListPositionsQueryQuarter2 = listFaults(checkListPositionsQueryQuarter, patternWords);
 var checkLocation2 = listFaults(checkLocation, patternWords);
 var checkMarketDeclaration2 = listFaults(checkMarketDeclaration, patternWords);
+var checkMarketPositions2 = listFaults(checkMarketPositions, patternWords);
 var checkMergePatch2 = listFaults(checkMergePatch, patternWords);
 var checkMetrics2 = listFaults(checkMetrics, patternWords);
 var checkMonthlyPrice2 = listFaults(checkMonthlyPrice, patternWords);
@@ -39926,8 +41269,13 @@ export {
   checkListPlansQueryState2 as checkListPlansQueryState,
   checkListPlansQueryVariant2 as checkListPlansQueryVariant,
   checkListPlansQueryZipCode2 as checkListPlansQueryZipCode,
+  checkListPositionsQueryAge2 as checkListPositionsQueryAge,
+  checkListPositionsQueryExchange2 as checkListPositionsQueryExchange,
+  checkListPositionsQueryMarket2 as checkListPositionsQueryMarket,
+  checkListPositionsQueryQuarter2 as checkListPositionsQueryQuarter,
   checkLocation2 as checkLocation,
   checkMarketDeclaration2 as checkMarketDeclaration,
+  checkMarketPositions2 as checkMarketPositions,
   checkMergePatch2 as checkMergePatch,
   checkMetrics2 as checkMetrics,
   checkMonthlyPrice2 as checkMonthlyPrice,

@@ -1,0 +1,86 @@
+import { findStatePlans } from '../es/lists/state-plans.ts';
+import { Failure } from '../lib/failure.ts';
+import { variantLabels } from '../plan/id.ts';
+import { type PlanCard, toPlanCard } from '../plan/rate-card.ts';
+import { readUnindexed } from '../store/markets.ts';
+import type { Change, Entry, Source } from './entry.ts';
+import { maxCardBytes, maxCountyPlans, readPlans, toBounds } from './find-plans.ts';
+import { isSoldInState, type Sale, toSale } from './sale.ts';
+
+export interface StateChoice {
+  readonly state: string;
+  /** The first two digits of the state's counties. */
+  readonly fips: string;
+  readonly planYear: number;
+  /** On the exchange or off it. The other variants have the same premiums, and are four fifths of all. */
+  readonly variant: '00' | '01';
+}
+
+const tooManyPlans = (): Failure =>
+  new Failure(
+    'malformed-parameter',
+    'This state has more than 9,999 plans or 128 MiB of rate cards in one year, which is too much to compare.',
+  );
+
+/**
+ * The plans of one state and year in one variant, including those without rates. It shares no cards with counties, so
+ * that these need not wait for its load.
+ */
+export class StatePlans implements Entry {
+  readonly #choice: StateChoice;
+  readonly #cards = new Map<string, PlanCard>();
+  bytes = 0;
+
+  constructor(choice: StateChoice) {
+    this.#choice = choice;
+  }
+
+  list(): PlanCard[] {
+    this.#checkSize();
+    return [...this.#cards.values()];
+  }
+
+  /** Asks Redis before the index, for the same reason as `findPlans`. */
+  async load(source: Source): Promise<void> {
+    const { store, search, org, unindexed } = source;
+    const unindexedIds = await readUnindexed(store, org);
+    const unwantedVariants = Object.keys(variantLabels).filter((each) => each !== this.#choice.variant);
+    const indexed = await findStatePlans(
+      search,
+      { ...this.#choice, org, unwantedVariants },
+      toBounds(source),
+    );
+    if (indexed.more) throw tooManyPlans();
+
+    const candidates = [...unindexedIds].filter((id) => this.#mayInclude(unindexed.get(id)));
+    await readPlans(source, [...new Set([...indexed.items, ...candidates])], (id, plan) => {
+      const sale = toSale(plan);
+      if (unindexedIds.has(id)) unindexed.set(id, sale);
+      this.#set(id, plan && this.#mayInclude(sale) ? toPlanCard(plan) : undefined, sale);
+      this.#checkSize();
+    });
+  }
+
+  apply(change: Change): void {
+    this.#set(change.id, this.#mayInclude(change.sale) ? change.card : undefined, change.sale);
+  }
+
+  #mayInclude(sale: Sale | undefined): boolean {
+    const { planYear, fips } = this.#choice;
+    return sale === undefined || (sale.planYear === planYear && isSoldInState(sale, fips));
+  }
+
+  #set(id: string, card: PlanCard | undefined, sale: Sale | undefined): void {
+    const { state, planYear, variant } = this.#choice;
+    this.bytes -= this.#cards.get(id)?.bytes ?? 0;
+    this.#cards.delete(id);
+    if (card?.planYear !== planYear || (card.kind.variant ?? '01') !== variant) return;
+    if (sale === undefined && card.state !== state) return;
+    this.#cards.set(id, card);
+    this.bytes += card.bytes;
+  }
+
+  #checkSize(): void {
+    if (this.#cards.size > maxCountyPlans || this.bytes > maxCardBytes) throw tooManyPlans();
+  }
+}

@@ -1,0 +1,153 @@
+/** Where each plan of a state stands among its competitors: the answer to `GET /v1/markets/…/positions`. */
+import { type Crosswalk, toPlanId } from './crosswalk.ts';
+import { isOfferedTo } from './eligibility.ts';
+import { toHousehold } from './household.ts';
+import { fromCents } from './money.ts';
+import { listAssumptions } from './position-notes.ts';
+import { type Area, type PositionChoice, priceAreas, type Sale, toFirstDay } from './position-prices.ts';
+import type { PlanCard } from './rate-card.ts';
+import { listLocalities, type StateMarket } from './state-market.ts';
+import { listCounties } from './stated-rates.ts';
+import type { MarketPositions, Position } from './types.ts';
+
+export interface PositionRequest extends PositionChoice {
+  readonly state: string;
+  /** Whether a county is to be compared. A plan may have rates for those of other states, too. */
+  readonly isWanted: (county: string) => boolean;
+}
+
+/** Yields after each small step. Returns undefined if the market has more than `maxPrices` or `maxPositions`. */
+export function* findPositions(
+  request: PositionRequest,
+  current: StateMarket,
+  previous: StateMarket,
+  crosswalk: Crosswalk,
+): Generator<void, MarketPositions | undefined> {
+  const localities = yield* listLocalities(current, previous, crosswalk, request.isWanted);
+  const areas = localities && (yield* priceAreas(request, localities, crosswalk));
+  if (localities === undefined || areas === undefined) return undefined;
+
+  const unrated = yield* listUnrated(request, current);
+  const byPlan = new Map<PlanCard, Position[]>(unrated.map((plan) => [plan, []]));
+  for (const area of areas) {
+    for (const rivals of Map.groupBy(area.sales.values(), ({ plan }) => plan.kind.metal).values()) {
+      const premiums = rivals.flatMap(({ premium }) => (typeof premium === 'number' ? premium : []));
+      premiums.sort((a, b) => a - b);
+      for (const sale of rivals) {
+        const positions = byPlan.get(sale.plan) ?? [];
+        positions.push(toPosition(area, sale, premiums, rivals.length - premiums.length));
+        byPlan.set(sale.plan, positions);
+        yield;
+      }
+    }
+  }
+  const { state, market, quarter, age } = request;
+  return {
+    state,
+    planYear: current.planYear,
+    market,
+    quarter,
+    age,
+    ratingAreas: areas.map(toRatingArea),
+    assumptions: listAssumptions(request, { areas, localities, unrated, crosswalk }),
+    items: [...byPlan]
+      .sort(([a], [b]) => (a.objectId < b.objectId ? -1 : 1))
+      .map(([{ objectId, planName, issuer, metalLevel, planType, kind }, positions]) => ({
+        objectId,
+        planName,
+        issuer,
+        metalLevel,
+        planType,
+        variant: kind.variant,
+        positions,
+      })),
+  };
+}
+
+/** Returns the plans that would be compared if they had rates for any county, each once. */
+function* listUnrated(choice: PositionChoice, { plans, planYear }: StateMarket): Generator<void, PlanCard[]> {
+  const household = toHousehold([{ age: choice.age }]);
+  const anywhere = { county: '', day: toFirstDay(planYear, choice.quarter) };
+  const rated = new Set<string>();
+  const unrated = new Map<string, PlanCard>();
+  for (const plan of plans) {
+    const { market, isDental, metal, standardId, variant } = plan.kind;
+    if (market !== choice.market || isDental || (choice.metal ?? metal) !== metal) continue;
+    if (!isOfferedTo(plan, household, anywhere)) continue;
+    if (plan.rates.some((rates) => listCounties(rates).length > 0)) rated.add(standardId);
+    else if (variant !== '00' || (choice.exchange === 'any' && !unrated.has(standardId)))
+      unrated.set(standardId, plan);
+    yield;
+  }
+  return [...unrated.values()].filter(({ kind }) => !rated.has(kind.standardId));
+}
+
+/** @param premiums the known ones of the plan's metal level in the area, lowest first */
+function toPosition(area: Area, sale: Sale, premiums: readonly number[], unpricedCount: number): Position {
+  const { plan, premium } = sale;
+  const where = {
+    ratingArea: area.ratingArea,
+    countyCount: sale.counties.size,
+    isWholeArea: sale.localityCount === area.localityCount,
+  };
+  if (typeof premium !== 'number') return { ...where, noPremium: premium };
+  const [lowest = premium] = premiums;
+  const ranking = {
+    // Equal premiums share the better rank.
+    rank: premiums.indexOf(premium) + 1,
+    rankedCount: premiums.length,
+    unpricedCount,
+    aboveLowest: fromCents(premium - lowest),
+  };
+  return {
+    ...where,
+    premium: fromCents(premium),
+    ...(plan.kind.metal !== undefined && ranking),
+    ...compareWithBenchmarks(sale, premium),
+    previous: compareWithLastYear(sale, premium),
+  };
+}
+
+/** A range that left out a place without a benchmark could be too narrow, so there is none then. */
+function compareWithBenchmarks({ benchmarks }: Sale, premium: number) {
+  const distances: number[] = [];
+  for (const benchmark of benchmarks) {
+    if ('reason' in benchmark) return { noBenchmark: benchmark.reason };
+    distances.push(fromCents(premium - benchmark.premium));
+  }
+  if (distances.length === 0) return {};
+  return { aboveBenchmark: { min: Math.min(...distances), max: Math.max(...distances) } };
+}
+
+/**
+ * A plan that has kept its id is compared with itself, whichever others were merged into it. Otherwise it is compared
+ * with each predecessor, because an average would need their enrollment.
+ */
+function compareWithLastYear({ plan, predecessors }: Sale, premium: number): Position['previous'] {
+  const all = [...predecessors.values()];
+  const own = all.filter((former) => toPlanId(former.plan) === toPlanId(plan));
+  return (own.length > 0 ? own : all)
+    .sort((a, b) => (a.plan.objectId < b.plan.objectId ? -1 : 1))
+    .map(({ plan: { objectId }, premium: former }) => {
+      if (typeof former !== 'number') return { objectId };
+      const change = premium - former;
+      return {
+        objectId,
+        premium: fromCents(former),
+        change: fromCents(change),
+        changePercent: former === 0 ? undefined : Math.round((10_000 * change) / former) / 100,
+      };
+    });
+}
+
+function toRatingArea({ ratingArea, counties, benchmarks }: Area): MarketPositions['ratingAreas'][number] {
+  return {
+    ratingArea,
+    counties: [...counties],
+    benchmarks: [...benchmarks.values()].map(({ found, counties: where }) =>
+      'reason' in found
+        ? { counties: [...where], reason: found.reason, objectId: found.objectId }
+        : { counties: [...where], premium: fromCents(found.premium), objectId: found.plan.objectId },
+    ),
+  };
+}
