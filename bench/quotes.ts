@@ -12,6 +12,7 @@ import { startLoad, startServer } from './harness/processes.ts';
 import { quantile } from './harness/statistics.ts';
 import { makeFolder, measureImport, toTable } from './imports.ts';
 import { openRedis } from './plans.ts';
+import { measurePositions } from './position.ts';
 
 /** All three enroll, so the benchmark premium includes the child's dental care. */
 const family = {
@@ -52,6 +53,7 @@ export const quotesBench: Bench = {
       ],
       ...rows,
       [`API after all ${everywhere.totals.length} counties, memory`, residentMiB(pid).toFixed(0), 'MiB'],
+      ...(await measurePositions(api)),
     ]);
     return `${toTable(imported)}\n\n${report}`;
   },
