@@ -7,11 +7,17 @@ import type { MainJobDeps } from '../local/main-job.ts';
 import { readClaim } from '../local/token.ts';
 import { readLines } from '../src/json/lines.ts';
 import type { Names } from '../src/names.ts';
-import type { Plan } from '../src/plan/types.ts';
+import type { MarketDeclaration, Plan } from '../src/plan/types.ts';
 import { openFiles } from '../src/plan-files/layouts.ts';
 import { describe } from '../src/plan-files/sheets/unreadable.ts';
 import plan from '../test/fixtures/plan.json' with { type: 'json' };
-import { exampleState, exampleYears, listBenchmarkPlans, makeExampleMarket } from './examples/market.ts';
+import {
+  exampleCrosswalk,
+  exampleState,
+  exampleYears,
+  listBenchmarkPlans,
+  makeExampleMarket,
+} from './examples/market.ts';
 import { sendAll } from './import/send-all.ts';
 import { type Answer, maxLineBytes, Sender } from './import/sender.ts';
 
@@ -76,10 +82,11 @@ export async function writeExampleMarket(target: Target, signal: AbortSignal): P
     }),
   );
   for (const year of exampleYears) {
-    if ((await readBenchmarkPlans(target, year)).length > 0) continue;
-    await send(target, 'PATCH', toMarketPath(year), [], {
-      body: { benchmarkPlans: listBenchmarkPlans(plans, year) },
-    });
+    const stored = await readDeclaration(target, year);
+    for (const [name, list] of listDeclarations(plans, year)) {
+      if (!stored[name]?.length)
+        await send(target, 'PATCH', toMarketPath(year), [], { body: { [name]: list } });
+    }
   }
   await writeNew('fictional market', plans, target, signal);
 }
@@ -88,9 +95,11 @@ export async function writeExampleMarket(target: Target, signal: AbortSignal): P
 export async function removeExamples(target: Target): Promise<void> {
   const market = makeExampleMarket(readClaim(target.token, 'org'));
   for (const year of exampleYears) {
-    if (!isDeepStrictEqual(await readBenchmarkPlans(target, year), listBenchmarkPlans(market, year)))
-      continue;
-    await send(target, 'PATCH', toMarketPath(year), [], { body: { benchmarkPlans: [] } });
+    const stored = await readDeclaration(target, year);
+    for (const [name, list] of listDeclarations(market, year)) {
+      if (isDeepStrictEqual(stored[name], list))
+        await send(target, 'PATCH', toMarketPath(year), [], { body: { [name]: [] } });
+    }
   }
   const mark = (each: Plan) => ({ ...each, attributes: { ...each.attributes, ...fictional } });
   const outcomes = await mapEach([...market, ...(await readTablePlans(target))], async (example) => {
@@ -113,9 +122,14 @@ const fictional = { fictional: 'Yes' };
 const toPlanPath = (objectId: string) => `/v1/plans/${encodeURIComponent(objectId)}`;
 const toMarketPath = (year: number) => `/v1/markets/${exampleState}/${year}`;
 
-async function readBenchmarkPlans(target: Target, year: number): Promise<readonly unknown[]> {
-  const { text } = await send(target, 'GET', toMarketPath(year), [404]);
-  return JSON.parse(text).benchmarkPlans ?? [];
+function listDeclarations(plans: readonly Plan[], year: number) {
+  const benchmark = ['benchmarkPlans', listBenchmarkPlans(plans, year)] as const;
+  return year === exampleYears[0] ? [benchmark] : [benchmark, ['crosswalk', exampleCrosswalk] as const];
+}
+
+async function readDeclaration(target: Target, year: number): Promise<MarketDeclaration> {
+  const { status, text } = await send(target, 'GET', toMarketPath(year), [404]);
+  return status === 404 ? {} : JSON.parse(text);
 }
 
 /** @param tolerated error statuses that the caller handles; all others throw a CliError */

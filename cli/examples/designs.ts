@@ -89,6 +89,13 @@ export function listVariants(design: Design): [Variant, Design][] {
   ];
 }
 
+/** Returns a design as it was a year earlier, so that a renewal has changes to show. */
+export function toEarlierDesign(design: Design): Design {
+  const { deductible, copay } = design;
+  if (copay === undefined) return design;
+  return { ...design, deductible: deductible * 0.9, copay: copay >= 20 ? copay - 5 : copay };
+}
+
 /** Code, name, and the copay as a multiple of that for primary care. Services without one have coinsurance. */
 const services: readonly (readonly [string, string, number?])[] = [
   ['primary-care', 'Primary care visit', 1],

@@ -4,7 +4,14 @@ import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
 import { makePlan, type PlanDraft } from '../../src/plan/make.ts';
 import { ageBands } from '../../src/plan/premium.ts';
 import type { Plan, Premium } from '../../src/plan/types.ts';
-import { type Design, designs, listVariants, toBenefits, toDentalBenefits } from './designs.ts';
+import {
+  type Design,
+  designs,
+  listVariants,
+  toBenefits,
+  toDentalBenefits,
+  toEarlierDesign,
+} from './designs.ts';
 
 export const exampleState = 'TX';
 export const exampleYears = [2026, 2027] as const;
@@ -73,6 +80,9 @@ const ageCurve = [
   1198, 1214, 1222, 1230, 1238, 1246, 1262, 1278, 1302, 1325, 1357, 1397, 1444, 1500, 1563, 1635, 1706, 1786,
   1865, 1952, 2040, 2135, 2230, 2333, 2437, 2548, 2603, 2714, 2810, 2873, 2952, 3000,
 ];
+/** In the first year, this plan has another id and name. The crosswalk leads from one to the other. */
+const replaced = { from: '98103TX0010009', to: '98103TX0010002', name: 'Silver Classic' };
+export const exampleCrosswalk = [{ from: replaced.from, to: replaced.to, reason: 2 }];
 const yearlyIncrease = 1.08;
 const quarters = [
   ['01-01', '03-31'],
@@ -111,9 +121,15 @@ function draftIndividual(insurer: Insurer, year: number): Draft[] {
       prices: byAge(rate * factor),
       tobaccoPrices: byAge(rate * factor, 1.15),
     }));
-    return listVariants(designs[name]).map(([variant, design]) =>
-      draftMedical(insurer, year, { id: toId(insurer, 1, index, variant), name, design, premiums }),
-    );
+    return listVariants(designs[name]).map(([variant, design]) => {
+      const plan = { id: toId(insurer, 1, index, variant), name, design, premiums };
+      if (year !== exampleYears[0]) return draftMedical(insurer, year, plan);
+      const former = plan.id.startsWith(replaced.to) && {
+        id: `${replaced.from}-${variant}`,
+        name: replaced.name,
+      };
+      return draftMedical(insurer, year, { ...plan, ...former, design: toEarlierDesign(design) });
+    });
   });
 }
 

@@ -58,6 +58,11 @@ test.each(['low', 'medium', 'high', 'diabetes', 'birth'])(
   },
 );
 
+test('one of its plans is replaced in 2027', async () => {
+  const { renewal } = await quote({ currentPlan: `${org}:98103TX0010009:2026` });
+  expect(renewal).toMatchObject({ status: 'other-plan', planName: 'Tin Windmill Silver' });
+});
+
 test('it has dental and small-group plans', async () => {
   expect((await quote({ coverage: 'dental' })).total).toBe(4);
   expect((await quote({ market: 'small-group', effectiveDate: '2027-07-01' })).total).toBe(4);
