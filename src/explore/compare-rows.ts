@@ -1,7 +1,7 @@
 import { byImportance, findOutside, isImportant, listServices, type Service } from '../plan/benefits.ts';
 import { toMoney, toPrice } from '../plan/cost-sharing.ts';
 import { findKind } from '../plan/kind.ts';
-import type { Plan } from '../plan/types.ts';
+import type { Plan, Quote } from '../plan/types.ts';
 import { type Figure, listOfferFigures, listPlanFigures } from './finder/figures.ts';
 import { listTraits } from './finder/offer-card.tsx';
 import type { Offer } from './finder/quotes.ts';
@@ -24,12 +24,22 @@ export interface Cell {
   /** What differs from a year earlier, such as `+$50 since 2025`. */
   readonly change: string | undefined;
   readonly notes: readonly string[];
+  /** The price out of network, unless one row says it for all services. */
+  readonly outside: string | undefined;
 }
 
 export interface Row {
   readonly name: string;
   readonly cells: readonly Cell[];
   readonly isSame: boolean;
+}
+
+export interface Comparison {
+  readonly costs: readonly Row[];
+  readonly mainCare: readonly Row[];
+  readonly otherCare: readonly Row[];
+  readonly network: readonly Row[];
+  readonly about: readonly Row[];
 }
 
 /** What a cell says, before it is compared with its neighbors. */
@@ -40,24 +50,24 @@ interface Value {
   /** The least that it may be otherwise. */
   readonly least?: number | undefined;
   readonly notes?: readonly string[];
+  readonly outside?: string | undefined;
 }
 
 /** Returns undefined if it has nothing to say about a plan without an offer. */
 type Read = (given: { readonly plan: Plan; readonly offer?: Offer | undefined }) => Value | undefined;
 
 /** Returns what plans cost and what members pay for care, by group. */
-export function listRows(
-  plans: readonly Compared[],
-): readonly (readonly [group: string, rows: readonly Row[]])[] {
+export function listRows(plans: readonly Compared[]): Comparison {
   const toRow = (name: string, read: Read): Row => {
-    const values = plans.map((each) => read(each) ?? { text: 'No quote for you' });
-    const texts = values.map(({ text, notes = [] }) => [text, ...notes].join('\n'));
+    const values = plans.map((each) => read(each) ?? { text: 'No quote' });
+    const texts = values.map(({ text, notes = [], outside }) => [text, ...notes, outside].join('\n'));
     const isSame = plans.length > 1 && new Set(texts).size === 1;
     const lowest = Math.min(...values.map(({ amount, least }) => amount ?? least ?? -1));
     const cells = values.map(
-      ({ text, amount, notes = [] }, index): Cell => ({
+      ({ text, amount, notes = [], outside }, index): Cell => ({
         text,
         notes,
+        outside,
         isLowest: !isSame && amount === lowest,
         change: toChange({ text, amount }, plans[index]?.earlier, read),
       }),
@@ -99,14 +109,24 @@ export function listRows(
     : [];
   const pick = (isFirst: boolean) =>
     services.filter(({ service }) => isImportant(service) === isFirst).map(({ row }) => row);
-  return (
-    [
-      ['What it costs', costs],
-      ['What you pay for care', pick(true)],
-      ['Other care', [...pick(false), ...network]],
-      ['About the plan', about],
-    ] as const
-  ).filter(([, rows]) => rows.length > 0);
+  return { costs, mainCare: pick(true), otherCare: pick(false), network, about };
+}
+
+/** Returns the quote whose household is the shopper's as entered; those of earlier years have younger people. */
+export function findNewestQuote(plans: readonly Compared[]): Quote | undefined {
+  const quotes = plans.flatMap(({ offer }) => offer?.quote ?? []);
+  return quotes.toSorted((a, b) => b.planYear - a.planYear)[0];
+}
+
+/** Returns what a reader must know about the amounts of single plans or years. */
+export function listCaveats(plans: readonly Compared[]): string[] {
+  const texts = plans.flatMap(({ name, offer }) => {
+    if (offer === undefined) return [];
+    const { subsidy, planYear } = offer.quote;
+    const noCredit = subsidy === undefined || subsidy.credit ? [] : [`${planYear}: ${subsidy.detail}`];
+    return [...noCredit, ...(offer.item.notes ?? []).map(({ text }) => `${name}: ${text}`)];
+  });
+  return [...new Set(texts)];
 }
 
 /** Says what all care outside the network costs; undefined if prices differ. */
@@ -128,10 +148,8 @@ function toValue(service: Service, isUniform: boolean): Value {
   return {
     text: toPrice(service),
     ...(covered && !coinsurance && { [deductibleApplies === 'no' ? 'amount' : 'least']: copay }),
-    notes: [
-      ...listTerms(service),
-      ...(outside === undefined || isUniform ? [] : [`Out of network: ${toPrice(outside)}`]),
-    ],
+    notes: listTerms(service),
+    outside: outside === undefined || isUniform ? undefined : toPrice(outside),
   };
 }
 

@@ -7,7 +7,7 @@ import { CopyLink } from './finder/copy-link.tsx';
 import { listOfferFigures, listPlanFigures } from './finder/figures.ts';
 import { FictionalNote, OfferNotes } from './finder/notes.tsx';
 import { Figures, listTraits } from './finder/offer-card.tsx';
-import { findOffer, isQuoted, type Offer, toRequest } from './finder/quotes.ts';
+import { findOffer, isQuoted, type Offer, readShopperPlan, toRequest } from './finder/quotes.ts';
 import { History } from './history.tsx';
 import { DocumentLinks, Link, Loaded, Metal, useTitle } from './parts.tsx';
 import { Prices } from './prices.tsx';
@@ -42,7 +42,9 @@ function StoredPlan(
   const storedId = offer?.item.objectId ?? id;
   const isSignedIn = readToken() !== null;
   const found = useLoaded(
-    (signal) => readStored(storedId, signal),
+    // Only editing and the history need the entity tag, and with it a request that names the variant.
+    async (signal) =>
+      isSignedIn ? readStored(storedId, signal) : { plan: await readShopperPlan(storedId, signal), etag: '' },
     storedId,
     isSignedIn ? refreshMs : undefined,
   );

@@ -1,7 +1,7 @@
 import { toMoney } from '../plan/cost-sharing.ts';
 import type { QuoteItem } from '../plan/types.ts';
+import { count } from '../plan-files/declarations.ts';
 import { type Limit, writeLimit } from '../plan-files/sheets/cells.ts';
-import { toCount } from './parts.tsx';
 
 type Terms = Omit<NonNullable<QuoteItem['services']>[number], 'service'>;
 
@@ -10,9 +10,9 @@ export function listTerms(terms: Terms): string[] {
   const { limit, freeVisits, copayVisits, maxCopayDays, maxCoinsurance } = terms;
   if (!terms.covered) return [];
   const texts = [
-    freeVisits && `No charge for the first ${toCount(freeVisits, 'visit')}`,
-    copayVisits && `Only a copay for ${toCount(copayVisits, 'visit')}; then the deductible applies`,
-    maxCopayDays && `Copay for up to ${toCount(maxCopayDays, 'day')}`,
+    freeVisits && `No charge for the first ${count(freeVisits, 'visit')}`,
+    copayVisits && `Only a copay for ${count(copayVisits, 'visit')}; then the deductible applies`,
+    maxCopayDays && `Copay for up to ${count(maxCopayDays, 'day')}`,
     maxCoinsurance && `Coinsurance capped at ${toMoney(maxCoinsurance)}`,
     // A quote repeats the stored limit.
     limit && `Limit: ${writeLimit(limit as Limit)}`,

@@ -116,7 +116,7 @@ function findCurrentCard(currentPlan: string, before: Year): RateCard | undefine
 function explainUnknownPlan(currentPlan: string, year: number): string {
   const statedYear = parseObjectId(currentPlan)?.planYear ?? year;
   if (statedYear !== year) return `must be a plan of ${year}, the year before the quoted one`;
-  return `is not among the stored ${year} plans for this county and ZIP code; "include": ["previousPlans"] lists those of the county`;
+  return `is not among the stored ${year} plans for this county and ZIP code; include previousPlans to list the county's plans`;
 }
 
 /** Prices a plan, given as its variants. Returns undefined if these people cannot buy it. */

@@ -34,7 +34,10 @@ export function CopyLink() {
           />
           Include income, care and tobacco use
         </label>
-        <small>The link always has the place and the ages. Without your income, it shows full prices.</small>
+        <small>
+          The link always includes the location, ages and selected plans. Without your income, it shows full
+          prices.
+        </small>
         <p class="row">
           <button type="button" class="go" onClick={copy}>
             Copy

@@ -33,7 +33,7 @@ export function CostChart({ plans }: { readonly plans: readonly Compared[] }) {
   return (
     <section class="chart card part" aria-labelledby="chart">
       <div>
-        <h2 id="chart">Yearly cost as care grows</h2>
+        <h2 id="chart">Yearly cost by amount of care</h2>
         <p id="cheapest">{describeCheapest(lines)}</p>
         <ul>
           {lines.map(({ name }, index) => (
@@ -48,7 +48,8 @@ export function CostChart({ plans }: { readonly plans: readonly Compared[] }) {
         <small>
           12 premiums plus what you pay if one person needs visits, tests and drugs, and then a hospital stay.
           {priced.map(
-            ({ name, costs }) => costs === undefined && ` ${name} states no price for some of this care.`,
+            ({ name, costs }) =>
+              costs === undefined && ` ${name} does not list a price for some of this care.`,
           )}
         </small>
       </div>
@@ -72,7 +73,7 @@ export function CostChart({ plans }: { readonly plans: readonly Compared[] }) {
           </text>
         ))}
         <text x={(left + right) / 2} y={height - 6} text-anchor="middle">
-          Full price of the care in a year
+          Full price of a year’s care
         </text>
         {lines.map(({ name, costs }, index) => (
           <polyline
@@ -99,6 +100,6 @@ function describeCheapest(lines: readonly Line[]): string {
     sentences.push(`${when}, ${cheapest?.name} costs least.`);
   }
   return sentences.length === 1
-    ? `No plan here costs less than ${cheapest?.name}, with any of this care.`
+    ? `No plan here costs less than ${cheapest?.name} for any amount of care shown.`
     : sentences.join(' ');
 }

@@ -1,5 +1,6 @@
 import { toDollars } from '../../plan/cost-sharing.ts';
-import type { Plan, QuoteItem } from '../../plan/types.ts';
+import { fromCents, toCents } from '../../plan/money.ts';
+import type { Plan, QuoteItem, Renewal } from '../../plan/types.ts';
 import { toPremium } from '../parts.tsx';
 
 /** One of the main amounts of a plan. Lists, comparisons and the page of a plan show the same ones. */
@@ -55,6 +56,33 @@ export function listOfferFigures(item: QuoteItem, isDental: boolean): Figure[] {
   if (isDental) return [premium, deductible, maximum];
   const year = toFigure('Estimated yearly cost', item.yearlyCost, { '$ of it for care': item.careCost });
   return [premium, year, toFigure('Worst case', item.worstCase), deductible, maximum];
+}
+
+/** Returns the monthly premiums of both years after the credit, and the change. */
+export function listRenewalFigures(renewal: Renewal): Figure[] {
+  const { previous } = renewal;
+  const toYear = (
+    year: number,
+    { premium, credit, netPremium }: Omit<Renewal['previous'], 'planYear' | 'objectId'>,
+  ): Figure => ({
+    name: `Monthly premium in ${year}`,
+    amount: netPremium,
+    text: netPremium === undefined ? 'Unknown' : toPremium(netPremium),
+    notes: premium === undefined || credit === 0 ? [] : [`${toPremium(premium)} before credit`],
+  });
+  const before = toYear(previous.planYear, previous);
+  if (renewal.objectId === undefined) return [before];
+  const after = toYear(previous.planYear + 1, renewal);
+  if (before.amount === undefined || after.amount === undefined) return [before, after];
+  const amount = fromCents(toCents(after.amount) - toCents(before.amount));
+  const sign = amount < 0 ? '−' : '+';
+  const change = {
+    name: 'Change per month',
+    amount,
+    text: amount === 0 ? 'None' : sign + toPremium(Math.abs(amount)),
+    notes: amount === 0 ? [] : [`${sign}${toDollars(Math.abs(12 * amount))} a year`],
+  };
+  return [before, after, change];
 }
 
 /** Returns the limits of a plan as they are stored, for no household in particular. */

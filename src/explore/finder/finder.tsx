@@ -4,9 +4,11 @@ import { client, take, useLoaded } from '../api.ts';
 import { navigate, toHref } from '../location.ts';
 import { Loaded, useTitle } from '../parts.tsx';
 import { CopyLink } from './copy-link.tsx';
+import { CurrentPlan } from './current-plan.tsx';
 import { HouseholdForm } from './household-form.tsx';
 import { Offers } from './offers.tsx';
 import { kinds, noFilters, postQuote, readKind, toListRequest } from './quotes.ts';
+import { RenewalCard } from './renewal.tsx';
 import { Savings } from './savings.tsx';
 import { describeShopper, hasPlace, readShopper } from './shopper.ts';
 
@@ -88,11 +90,13 @@ function Results({ query }: { readonly query: URLSearchParams }) {
             {readKind(shown.query) === '' && (
               <Savings query={query} shopper={shown.shopper} quote={shown.quote} onEdit={edit} />
             )}
-            <nav class="tabs" aria-label="Kinds of plans">
+            <CurrentPlan query={query} quote={shown.quote} />
+            {query.has('currentPlan') && <RenewalCard query={query} quote={shown.quote} />}
+            <nav class="tabs" aria-label="Coverage type">
               {Object.entries(kinds).map(([name, text]) => (
                 <a
                   key={name}
-                  href={toHref({ ...noFilters, kind: name, compare: '', sort: '' })}
+                  href={toHref({ ...noFilters, kind: name, compare: '', sort: '', currentPlan: '' })}
                   aria-current={name === kind ? 'page' : undefined}
                 >
                   {text.replace(' plans', '').replace('-', ' ')}
@@ -131,7 +135,7 @@ function YearChoice({ quote: { county, planYear } }: { readonly quote: Quote }) 
       aria-label="Year of coverage"
       value={planYear}
       onChange={({ currentTarget }) =>
-        navigate(toHref({ planYear: currentTarget.value, page: '', compare: '' }))
+        navigate(toHref({ planYear: currentTarget.value, page: '', compare: '', currentPlan: '' }))
       }
     >
       {years.map((year) => (

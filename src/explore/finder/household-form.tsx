@@ -2,7 +2,16 @@ import { useState } from 'preact/hooks';
 import type { components } from '../../routes/generated/types.ts';
 import { client, take, toReason } from '../api.ts';
 import { focusContent, type Query } from '../location.ts';
-import { changeShopper, defaultCare, hasPlace, type Person, readShopper, toNumber } from './shopper.ts';
+import {
+  changeShopper,
+  defaultCare,
+  hasPlace,
+  incomePattern,
+  type Person,
+  readShopper,
+  toIncome,
+  toNumber,
+} from './shopper.ts';
 
 type Place = components['schemas']['Place'];
 /** The age is text, because it may still be empty. */
@@ -39,7 +48,7 @@ export function HouseholdForm(given: {
     const data = new FormData(form);
     const read = (name: string) => `${data.get(name) ?? ''}`.trim();
     const finish = (place: Query) => {
-      const income = toNumber(read('income').replaceAll(/[$,\s]/g, ''));
+      const income = toIncome(read('income'));
       changeShopper({ ...shopper, people, income, householdSize: toNumber(read('householdSize')) }, place);
       given.onDone();
       focusContent();
@@ -104,7 +113,7 @@ export function HouseholdForm(given: {
           name="income"
           inputMode="decimal"
           autocomplete="off"
-          pattern=" *\$? *([0-9]{1,2}(,[0-9]{3}){2}|[0-9]{1,3},[0-9]{3}|[0-9]{1,8})(\.[0-9]{2})? *"
+          pattern={incomePattern}
           title="An amount in dollars, such as 38,000"
           aria-describedby="why-income"
           defaultValue={
@@ -113,8 +122,8 @@ export function HouseholdForm(given: {
           }
         />
         <small id="why-income">
-          Most people get a tax credit that lowers their premium. Enter what you expect to earn in the year of
-          coverage, before taxes. It is not stored.
+          Most people get a tax credit that lowers their premium. Enter your expected income for the coverage
+          year, before taxes. We do not store it.
         </small>
       </div>
       <details open={shopper.householdSize !== undefined || known.some((each) => each.isTribalMember)}>
@@ -130,7 +139,7 @@ export function HouseholdForm(given: {
             aria-describedby="why-size"
             defaultValue={`${shopper.householdSize ?? ''}`}
           />
-          <small id="why-size">Only if it includes people who need no plan and are not listed above.</small>
+          <small id="why-size">Needed only if your return includes people who are not listed above.</small>
         </div>
         {rows.map(
           (draft, index) =>
@@ -174,7 +183,7 @@ export function HouseholdForm(given: {
 }
 
 /** What does not carry over to another place. */
-const elsewhere: Query = { issuer: '', compare: '' };
+const elsewhere: Query = { issuer: '', compare: '', currentPlan: '' };
 
 /** Returns the counties that a text most likely means. */
 async function findPlaces(q: string): Promise<readonly Place[]> {

@@ -211,7 +211,7 @@ function Services({
         ))}
         {found.length === 0 &&
           text.trim() !== '' &&
-          `We know no service called “${text.trim()}”. For a drug, check the plan’s drug list (formulary). For a doctor or hospital, check its provider directory.`}
+          `We found no service called “${text.trim()}”. For a drug, check the plan’s drug list (formulary). For a doctor or hospital, check its provider directory.`}
       </p>
       <p class="row">
         {codes.map((code) => (

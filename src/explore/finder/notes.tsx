@@ -14,21 +14,25 @@ export function FictionalNote({ plans }: { readonly plans: readonly Plan[] }) {
 
 /** For whom the amounts of a quote are, what they mean, and what they assume. */
 export function OfferNotes({ query, quote }: { readonly query: URLSearchParams; readonly quote: Quote }) {
-  const shopper = readShopper(query);
   return (
     <section class="assumptions" aria-labelledby="assumptions">
       <h2 id="assumptions">About these prices</h2>
-      <p>{describeShopper(shopper, quote.countyName)}</p>
-      {readKind(query) !== 'dental' && (
-        <p>
-          The estimated yearly cost is 12 premiums plus what you would pay for your care (
-          {describeCare(shopper, quote)}). The worst case is 12 premiums plus the out-of-pocket maximum; care
-          that is not covered or out of network is extra.
-        </p>
-      )}
-      {quote.assumptions.map(({ code, text }) => code !== 'fictional' && <p key={code}>{text}</p>)}
+      <p>{describeShopper(readShopper(query), quote.countyName)}</p>
+      {listAssumptions(query, quote).map((text) => (
+        <p key={text}>{text}</p>
+      ))}
       <p>{quote.disclaimer}</p>
       <p>ZIP codes and cities are from GeoNames (geonames.org), licensed under CC BY 4.0.</p>
     </section>
   );
+}
+
+export function listAssumptions(query: URLSearchParams, quote: Quote): string[] {
+  const texts = quote.assumptions.filter(({ code }) => code !== 'fictional').map(({ text }) => text);
+  if (readKind(query) === 'dental') return texts;
+  const care = describeCare(readShopper(query), quote);
+  return [
+    `The estimated yearly cost is 12 premiums plus what you would pay for your care (${care}). The worst case is 12 premiums plus the out-of-pocket maximum; care that is not covered or out of network is extra.`,
+    ...texts,
+  ];
 }

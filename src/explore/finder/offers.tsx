@@ -35,7 +35,7 @@ export function Offers(given: {
         <Choices query={query} name="issuer" title="Insurer" counts={facets?.issuer} />
         <Choices query={query} name="feature" title="Features" counts={facets?.features} names={features} />
         <fieldset>
-          <legend>Most you want to pay</legend>
+          <legend>Maximum amounts</legend>
           <Amount query={query} name="premiumMax" text="Monthly premium, $" />
           <Amount query={query} name="deductibleMax" text="Deductible, $" />
         </fieldset>
@@ -59,7 +59,7 @@ export function Offers(given: {
           <p class="card part">
             {filterCount > 0
               ? 'No plans match these filters.'
-              : `We have no priced plans of this kind for your household in ${quote.countyName} for ${quote.planYear}. HealthCare.gov lists all Marketplace plans.`}
+              : `We found no plans of this kind for your household in ${quote.countyName} for ${quote.planYear}. HealthCare.gov lists all Marketplace plans.`}
           </p>
         )}
         <ol class="offers" aria-labelledby="count">
@@ -100,8 +100,8 @@ function Pages({ page, last }: { readonly page: number; readonly last: number })
 const reasons: Readonly<Record<Quote['leftOut'][number]['reason'], string>> = {
   'needs-zip-code': 'it depends on your ZIP code',
   'unknown-rate': 'we have no rate for your household',
-  'no-family-tier': 'it has no rate for a family like yours',
-  'missing-variant': 'we do not have the variant that you would get',
+  'no-family-tier': 'it has no family tier that fits your household',
+  'missing-variant': 'we do not have the version of it that you would get',
 };
 
 function LeftOut({ quote: { leftOut, leftOutTotal } }: { readonly quote: Quote }) {

@@ -1,11 +1,15 @@
 /** Turns the state of the page into requests for quotes. */
-import { parseObjectId, splitVariant, toObjectId } from '../../plan/id.ts';
-import type { Quote, QuoteItem, QuotePerson, QuoteRequest } from '../../plan/types.ts';
-import { client, take } from '../api.ts';
+
+import { toMoney } from '../../plan/cost-sharing.ts';
+import { parseObjectId, splitVariant, toObjectId, variantLabels } from '../../plan/id.ts';
+import type { Plan, Quote, QuoteItem, QuotePerson, QuoteRequest, Renewal } from '../../plan/types.ts';
+import { toYearEarlier } from '../../plan/year-earlier.ts';
+import { client, listPlans, take } from '../api.ts';
 import { isSearch } from '../search.ts';
 import { hasPlace, type Person, readShopper, toNumber } from './shopper.ts';
 
 export const pageSize = 20;
+const maxAge = 120;
 
 export const kinds = {
   '': 'Health plans',
@@ -107,7 +111,7 @@ export const postQuote = (body: QuoteRequest, signal: AbortSignal): Promise<Quot
   take(client.POST('/v1/quotes', { body, signal }));
 
 /** Returns the id of a plan for an address. A variant with cost-sharing reductions would give the income away. */
-export function toPublicId({ objectId, variant }: QuoteItem): string {
+export function toPublicId({ objectId, variant }: Pick<QuoteItem, 'objectId' | 'variant'>): string {
   const parts = parseObjectId(objectId);
   if (parts === undefined || variant === undefined || variant === '00') return objectId;
   const { standardId, variant: ending } = splitVariant(parts.id);
@@ -123,16 +127,90 @@ export interface Offer {
 /** Whether plans are shown for a shopper, rather than as they are stored. */
 export const isQuoted = (query: URLSearchParams): boolean => hasPlace(query) && !isSearch(query);
 
-/** Returns undefined if there is no shopper, or if they cannot buy the plan. */
+/**
+ * Returns undefined if there is no shopper, or if they cannot buy the plan.
+ *
+ * @param besides the other plans on the page. The shopper's ages are those of the newest year among them all.
+ */
 export async function findOffer(
   query: URLSearchParams,
   id: string,
   signal: AbortSignal,
+  besides: readonly string[] = [],
 ): Promise<Offer | undefined> {
   if (!isQuoted(query)) return undefined;
-  const planYear = parseObjectId(id)?.planYear;
-  const request = { ...toRequest(query), ...(planYear && { planYear }), filter: { objectId: [id] } };
-  const quote = await postQuote(request, signal);
+  let request = toRequest(query);
+  const planYear = toYear(id);
+  const shopperYear = Math.max(
+    request.planYear ?? 0,
+    toYear(query.get('currentPlan')) + 1,
+    ...besides.map(toYear),
+  );
+  const yearsBack = planYear === 0 ? 0 : Math.min(shopperYear - planYear, maxAge);
+  if (yearsBack > 0) request = { ...request, ...readPreviousIncome(query) };
+  for (let count = 0; count < yearsBack; count++) request = toYearEarlier(request);
+  if (request.people.length === 0) return undefined;
+  const isOffExchange = splitVariant(parseObjectId(id)?.id ?? '').variant === '00';
+  const quote = await postQuote(
+    {
+      ...request,
+      ...(planYear && { planYear }),
+      ...(isOffExchange && { exchange: 'off' }),
+      filter: { objectId: [id] },
+    },
+    signal,
+  );
   const item = quote.items.find((each) => each.objectId === id || toPublicId(each) === id);
-  return item && { item, quote };
+  if (item === undefined || yearsBack <= 0) return item && { item, quote };
+  const income = request.income === undefined ? '' : ` and an income of ${toMoney(request.income)}`;
+  const ages = request.people.map(({ age }) => age).join(', ');
+  const note = {
+    code: 'year-younger',
+    text: `Amounts for ${planYear} use that year’s ages (${ages})${income}.`,
+  };
+  return { item: { ...item, notes: [note, ...(item.notes ?? [])] }, quote };
+}
+
+const toYear = (id: string | null): number => parseObjectId(id ?? '')?.planYear ?? 0;
+
+function readPreviousIncome(query: URLSearchParams): Pick<QuoteRequest, 'previousIncome'> {
+  const { previousIncome } = readShopper(query);
+  return previousIncome === undefined ? {} : { previousIncome };
+}
+
+/** Returns what becomes of the `currentPlan` in the address. */
+export async function findRenewal(
+  query: URLSearchParams,
+  signal: AbortSignal,
+  planYear?: number,
+): Promise<Renewal> {
+  const request = {
+    ...toRequest(query),
+    ...readPreviousIncome(query),
+    ...(planYear && { planYear }),
+    currentPlan: query.get('currentPlan') ?? '',
+    limit: 0,
+  };
+  const quote = await postQuote(request, signal).catch((error: Error) => {
+    if (!error.message.includes('/currentPlan')) throw error;
+  });
+  if (quote?.renewal !== undefined) return quote.renewal;
+  throw new Error('We cannot find your current plan among those sold at this address. Select it again.');
+}
+
+/** Returns the ids of a plan's on-exchange variants. To ask for them all hides which one a shopper gets, and so their income. */
+export function listVariantIds(objectId: string): string[] {
+  const parts = parseObjectId(objectId);
+  const { standardId, variant = '00' } = splitVariant(parts?.id ?? '');
+  if (parts === undefined || variant === '00') return [objectId];
+  return Object.keys(variantLabels)
+    .filter((each) => each !== '00')
+    .map((each) => toObjectId(parts.org, `${standardId}-${each}`, parts.planYear));
+}
+
+/** Reads the variant that a shopper gets. Only a plan that is not searchable yet is requested by its own id. */
+export async function readShopperPlan(objectId: string, signal: AbortSignal): Promise<Plan> {
+  const { items } = await listPlans({ objectId: listVariantIds(objectId), include: ['plan'] }, signal);
+  const listed = items.find((each) => each.objectId === objectId)?.plan;
+  return listed ?? take(client.GET('/v1/plans/{objectId}', { params: { path: { objectId } }, signal }));
 }

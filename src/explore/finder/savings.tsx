@@ -93,7 +93,8 @@ function Programs({ shopper, quote }: { readonly shopper: Shopper; readonly quot
       })}
       {people.some(({ hasNoProgram }) => hasNoProgram) && (
         <p>
-          You said that some people are not eligible for a public program. Anyone who is gets no tax credit.{' '}
+          You said that some people are not eligible for a public program. Anyone who is eligible for one
+          cannot get a tax credit.{' '}
           <button type="button" class="link" onClick={() => override(() => false)}>
             Undo
           </button>

@@ -18,6 +18,8 @@ export interface Person {
 export interface Shopper {
   readonly people: readonly Person[];
   readonly income: number | undefined;
+  /** In the year of their current plan, if it was another. */
+  readonly previousIncome: number | undefined;
   readonly householdSize: number | undefined;
   /** The codes of the services whose cost sharing each plan shows. */
   readonly services: readonly string[];
@@ -33,6 +35,12 @@ export const isCareYear = (name: string): name is CareYearName => Object.hasOwn(
 
 export const toNumber = (text: string | null): number | undefined => (text ? Number(text) : undefined);
 
+export const incomePattern =
+  ' *\\$? *([0-9]{1,2}(,[0-9]{3}){2}|[0-9]{1,3},[0-9]{3}|[0-9]{1,8})(\\.[0-9]{2})? *';
+
+/** Reads what matches `incomePattern`. */
+export const toIncome = (text: string): number | undefined => toNumber(text.replaceAll(/[$,\s]/g, ''));
+
 const split = (list: string): string[] => list.split(',').filter(Boolean);
 
 export function readShopper(query: URLSearchParams): Shopper {
@@ -47,6 +55,7 @@ export function readShopper(query: URLSearchParams): Shopper {
       care: parseCare(own.getAll('care')[index] ?? defaultCare),
     })),
     income: toNumber(own.get('income')),
+    previousIncome: toNumber(own.get('previousIncome')),
     householdSize: toNumber(own.get('householdSize')),
     services: services === null ? defaultServices : split(services),
   };
@@ -54,11 +63,12 @@ export function readShopper(query: URLSearchParams): Shopper {
 
 /** Shows the page for another shopper, from its first plans on. */
 export function changeShopper(
-  { people, income, householdSize, services }: Shopper,
+  { people, income, previousIncome, householdSize, services }: Shopper,
   changes: Query = {},
 ): void {
   const own = new URLSearchParams({ services: services.join() });
   if (income !== undefined) own.set('income', `${income}`);
+  if (income !== undefined && previousIncome !== undefined) own.set('previousIncome', `${previousIncome}`);
   if (householdSize !== undefined) own.set('householdSize', `${householdSize}`);
   for (const [index, person] of people.entries()) {
     own.append('care', writeCare(person.care));
@@ -74,7 +84,7 @@ export function describeShopper({ people, income, householdSize }: Shopper, plac
     place,
     `${ages.length === 1 ? 'Age' : 'Ages'} ${ages.join(', ')}`,
     householdSize && `Household of ${householdSize}`,
-    income !== undefined && `${toMoney(income)} a year`,
+    income !== undefined && `Income ${toMoney(income)}`,
   ];
   return parts.filter(Boolean).join(' · ');
 }
