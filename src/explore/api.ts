@@ -40,7 +40,7 @@ export async function take<Value>(
 type ListQuery = NonNullable<paths['/v1/plans']['get']['parameters']['query']>;
 
 /** Reads a page of plans. */
-export const listPlans = (query: ListQuery, signal: AbortSignal) =>
+export const listPlans = (query: ListQuery, signal: AbortSignal | null = null) =>
   take(client.GET('/v1/plans', { params: { query }, signal }));
 
 /** Says why something failed. A browser throws a `TypeError` if there is no answer. */

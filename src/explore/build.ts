@@ -1,4 +1,6 @@
 /** `bun src/explore/build.ts`: writes the scripts that browsers load. */
+import { rm } from 'node:fs/promises';
+import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const at = (name: string) => fileURLToPath(new URL(name, import.meta.url));
@@ -12,26 +14,34 @@ const csvParse: Bun.BunPlugin = {
   },
 };
 
-async function bundle(name: string): Promise<string> {
+async function bundle(name: string, outputName: string, splitting: boolean): Promise<Bun.BuildArtifact[]> {
   const built = await Bun.build({
     entrypoints: [at(name)],
     target: 'browser',
     minify: true,
+    splitting,
+    naming: { entry: outputName, chunk: '[name]-[hash].js' },
     define: { 'process.env.NODE_ENV': '"production"' },
     plugins: [csvParse],
   });
-  return (await built.outputs[0]?.text()) ?? '';
+  return built.outputs;
 }
 
-/** Returns the text of each file in `generated/`. */
+/**
+ * Returns the text of each file in `generated/`. The page loads `main.js` and `main-….js` at once, `tools-….js` for a view
+ * that needs a sign-in, and the worker `files.js` when somebody opens or saves a file.
+ */
 export async function build(): Promise<Readonly<Record<string, string>>> {
-  return {
-    'main.js': await bundle('main.tsx'),
-    // Loaded only when somebody opens a file.
-    'files.js': await bundle('files-worker.ts'),
-  };
+  const outputs = [
+    ...(await bundle('main.tsx', 'main.js', true)),
+    ...(await bundle('files-worker.ts', 'files.js', false)),
+  ];
+  const files = outputs.map(async (output) => [basename(output.path), await output.text()]);
+  return Object.fromEntries(await Promise.all(files));
 }
 
 if (import.meta.main) {
-  for (const [name, text] of Object.entries(await build())) await Bun.write(at(`generated/${name}`), text);
+  const files = await build();
+  await rm(at('generated'), { recursive: true, force: true });
+  for (const [name, text] of Object.entries(files)) await Bun.write(at(`generated/${name}`), text);
 }

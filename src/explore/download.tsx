@@ -8,6 +8,8 @@ export function DownloadButton(given: {
   /** Without `.xlsx`. */
   readonly fileName: string;
   readonly toSheets: () => readonly Sheet[] | Promise<readonly Sheet[]>;
+  /** How many rows the workbook will have, if that is not all. */
+  readonly maxRows?: number | undefined;
 }) {
   const [state, setState] = useState<{ readonly isBusy?: boolean; readonly error?: string }>({});
   const download = async () => {
@@ -20,10 +22,11 @@ export function DownloadButton(given: {
       setState({ error: toReason(error) });
     }
   };
+  const part = given.maxRows === undefined ? '' : `first ${given.maxRows.toLocaleString('en-US')} `;
   return (
     <>
       <button class="chip" type="button" aria-disabled={state.isBusy} onClick={download}>
-        {state.isBusy ? 'Preparing…' : 'Download (.xlsx)'}
+        {state.isBusy ? 'Preparing…' : `Download ${part}(.xlsx)`}
       </button>
       {state.error !== undefined && (
         <span role="alert" class="note">

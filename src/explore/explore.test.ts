@@ -12,7 +12,8 @@ test('the files that browsers load are those of the sources, and small', async (
     expect(stored === text || 'run npm run generate').toBe(true);
   }
   const style = await Bun.file(new URL('style.css', import.meta.url)).text();
-  expect(gzipSync(files['main.js'] + style).length).toBeLessThan(60_000);
+  const first = Object.keys(files).filter((name) => name.startsWith('main'));
+  expect(gzipSync(first.map((name) => files[name]).join('') + style).length).toBeLessThan(60_000);
 });
 
 test('finds services of both kinds by the beginnings of words', () => {

@@ -15,6 +15,9 @@ export function toHref(changes: Query, query = new URLSearchParams(location.sear
   return `?${parameters}`;
 }
 
+export const readPage = (query: URLSearchParams): number =>
+  Math.max(Math.floor(Number(query.get('page'))) || 1, 1);
+
 /**
  * Returns what no server may log and no address may give away: income, care and tobacco use. It is kept with the entry
  * of the browser's history, so it survives a reload and follows the Back button.

@@ -1,16 +1,17 @@
 import { render } from 'preact';
 import { useState } from 'preact/hooks';
+import { useLoaded } from './api.ts';
 import { Compare } from './compare.tsx';
-import { Files } from './files.tsx';
 import { Finder } from './finder/finder.tsx';
 import { keepHousehold } from './household.ts';
 import { adoptFragment, focusContent, toHref, useQuery } from './location.ts';
-import { Operate } from './operate.tsx';
+import { Loaded } from './parts.tsx';
 import { PlanView } from './plan.tsx';
 import { upgradeLink } from './released-links.ts';
 import { isSearch } from './search.ts';
-import { SearchView } from './search-view.tsx';
 import { finishSignIn, isPublic, mayHave, readToken, signIn, signOut } from './session.ts';
+
+const toolViews = ['files', 'follow', 'position'];
 
 function App(given: { readonly failure: string | undefined }) {
   const [failure, setFailure] = useState(given.failure);
@@ -18,7 +19,7 @@ function App(given: { readonly failure: string | undefined }) {
   const query = useQuery();
   const isSignedIn = readToken() !== null;
   const view = query.get('view');
-  const isTool = view === 'files' || view === 'follow';
+  const isTool = toolViews.includes(view ?? '');
   const isAllowed = isSignedIn || (isPublic && !isTool && !isSearch(query));
   const toCurrent = (isCurrent: boolean) => (isCurrent ? 'page' : undefined);
   return (
@@ -42,6 +43,9 @@ function App(given: { readonly failure: string | undefined }) {
               </a>
               <a href="?list=all" aria-current={toCurrent(!isTool && isSearch(query))}>
                 Search<span class="wide"> all plans</span>
+              </a>
+              <a href="?view=position" aria-current={toCurrent(view === 'position')}>
+                Market<span class="wide"> position</span>
               </a>
               <a
                 href={toHref({ view: 'files', list: 'all' }, query)}
@@ -83,11 +87,21 @@ function App(given: { readonly failure: string | undefined }) {
 
 function View({ query }: { readonly query: URLSearchParams }) {
   const id = query.get('plan');
-  if (query.get('view') === 'files') return <Files query={query} />;
-  if (query.get('view') === 'follow') return <Operate />;
-  if (query.get('view') === 'compare') return <Compare query={query} />;
+  const view = query.get('view') ?? '';
+  if (toolViews.includes(view)) return <LoadedTool query={query} />;
+  if (view === 'compare') return <Compare query={query} />;
   if (id !== null) return <PlanView key={id} query={query} id={id} />;
-  return isSearch(query) ? <SearchView query={query} /> : <Finder query={query} />;
+  return isSearch(query) ? <LoadedTool query={query} /> : <Finder query={query} />;
+}
+
+/** After an upgrade, the server no longer has the script that this page asks for. */
+const loadTools = () =>
+  import('./tools.tsx').catch(() => {
+    throw new Error('This view could not be loaded. Check your connection, and reload the page.');
+  });
+
+function LoadedTool({ query }: { readonly query: URLSearchParams }) {
+  return <Loaded of={useLoaded(loadTools, '')}>{({ Tool }) => <Tool query={query} />}</Loaded>;
 }
 
 function SignIn({ onClick }: { readonly onClick: () => void }) {

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { ChangeLine } from '../plan/describe.ts';
-import { variantLabels } from '../plan/id.ts';
+import { parseObjectId, variantLabels } from '../plan/id.ts';
 import type { QuoteItem } from '../plan/types.ts';
 import type { Loading } from './api.ts';
 import { type Query, toHref } from './location.ts';
@@ -43,6 +43,27 @@ export function Loaded<Value>({
   );
 }
 
+export function Pages({ page, last }: { readonly page: number; readonly last: number }) {
+  if (page === 1 && last === 1) return null;
+  return (
+    <nav class="pages row" aria-label="Pages">
+      {page > 1 && (
+        <Link to={{ page: `${Math.min(page - 1, last)}` }} class="button">
+          Previous
+        </Link>
+      )}
+      <span>
+        Page {page} of {last}
+      </span>
+      {page < last && (
+        <Link to={{ page: `${page + 1}` }} class="button">
+          Next
+        </Link>
+      )}
+    </nav>
+  );
+}
+
 /** Names the view in the title of the window, and so in the history and in bookmarks. */
 export function useTitle(title: string): void {
   useEffect(() => {
@@ -58,10 +79,17 @@ const labels: Readonly<Record<string, string>> = {
   Low: 'Dental (low)',
 };
 
+/** Returns undefined for the usual variant. */
+export const toVariantLabel = (variant = '01'): string | undefined =>
+  variant === '01' ? undefined : labels[variant];
+
+/** Returns the id that a plan has at its insurer. */
+export const toShownId = (objectId: string): string => parseObjectId(objectId)?.id ?? objectId;
+
 /** A metal level by its name, a number of bars and a color, and the variant unless it is the usual one. */
 export function Metal(given: { readonly level: string | undefined; readonly variant?: string | undefined }) {
-  const { level, variant = '01' } = given;
-  const label = variant === '01' ? undefined : labels[variant];
+  const { level } = given;
+  const label = toVariantLabel(given.variant);
   if (level === 'Silver' && label?.startsWith(level)) return <Level level={level} text={label} />;
   return (
     <>

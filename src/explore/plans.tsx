@@ -16,7 +16,7 @@ export function Plans(given: {
 }) {
   const { shown, query, items } = given;
   const isMixed = new Set(items.map(({ _org }) => _org)).size > 1;
-  const service = hasService(shown) ? readWords(shown) || 'Service' : undefined;
+  const service = nameService(shown);
   return (
     <div class="card">
       <table class="plans" aria-labelledby="count">
@@ -72,8 +72,12 @@ export function Plans(given: {
   );
 }
 
+/** Returns the title of the column for a service; undefined if the search names none. */
+export const nameService = (query: URLSearchParams): string | undefined =>
+  hasService(query) ? readWords(query) || 'Service' : undefined;
+
 /** Returns the services whose prices somebody asks for. */
-function selectServices(plan: Plan, query: URLSearchParams): readonly Service[] {
+export function selectServices(plan: Plan, query: URLSearchParams): readonly Service[] {
   const code = query.get('service');
   if (code === null) return findServices(plan, query.get('serviceName') ?? '').slice(0, 3);
   return listServices(plan).filter((service) => service.code === code || service.id === code);

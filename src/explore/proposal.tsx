@@ -1,6 +1,5 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { parseObjectId } from '../plan/id.ts';
 import { findKind } from '../plan/kind.ts';
 import type { Renewal } from '../plan/types.ts';
 import { type Compared, type Comparison, findNewestQuote, listCaveats, type Row } from './compare-rows.ts';
@@ -8,7 +7,7 @@ import { listRenewalFigures } from './finder/figures.ts';
 import { FictionalNote, listAssumptions } from './finder/notes.tsx';
 import type { Offer } from './finder/quotes.ts';
 import { describeShopper, readShopper } from './finder/shopper.ts';
-import { Metal, toCount, toPremium } from './parts.tsx';
+import { Metal, toCount, toPremium, toShownId } from './parts.tsx';
 
 /** As many as fit on one page with four plans. */
 const maxServices = 8;
@@ -123,7 +122,7 @@ function Document(
                 <small>{[plan.planYear, findRole(plan.objectId, renewal)].filter(Boolean).join(' · ')}</small>
                 <b>{name}</b> <Metal level={plan.metalLevel} variant={findKind(plan).variant} />
                 <small>{[plan.issuer, plan.planType].filter(Boolean).join(' · ')}</small>
-                <small>ID {parseObjectId(plan.objectId)?.id ?? plan.objectId}</small>
+                <small>ID {toShownId(plan.objectId)}</small>
               </th>
             ))}
           </tr>

@@ -9,6 +9,7 @@ const filters = ['service', 'state', 'issuer', 'metalLevel', 'attribute', 'premi
  */
 export function upgradeLink(search: string): URLSearchParams {
   const query = new URLSearchParams(search);
+  if (query.has('view', 'position')) return query;
   const hasAny = (names: readonly string[]) => names.some((name) => query.has(name));
   const hasPlace = hasAny(['county', 'zipCode']);
   const isByName = query.has('q') && !query.has('service');

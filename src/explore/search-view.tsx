@@ -2,6 +2,7 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { states } from '../plan/states.ts';
 import { listPlans, useLoaded } from './api.ts';
 import { Compared } from './compared.tsx';
+import { DownloadButton } from './download.tsx';
 import { Empty } from './empty.tsx';
 import { Amount, Choices, FilterSheet, SortBy, Tick } from './filters.tsx';
 import { useHousehold } from './household.ts';
@@ -10,6 +11,7 @@ import { Link, Loaded, toCount, useTitle } from './parts.tsx';
 import { Plans } from './plans.tsx';
 import { hasService, listFilters, listSorts, readSearch, readSort, readWords } from './search.ts';
 import { findMeant, SearchForm, selectService } from './search-form.tsx';
+import { maxDownloadedPlans, toSearchSheets } from './search-workbook.ts';
 
 const limit = 20;
 const maxValues = 12;
@@ -88,6 +90,11 @@ export function SearchView({ query }: { readonly query: URLSearchParams }) {
                       </Link>
                     ))}
                     <SortBy sorts={listSorts(query)} value={readSort(query)} />
+                    <DownloadButton
+                      fileName="plan-search"
+                      toSheets={() => toSearchSheets(shown, place)}
+                      maxRows={total > maxDownloadedPlans ? maxDownloadedPlans : undefined}
+                    />
                   </div>
                   <Plans shown={shown} query={query} items={items} />
                   {(cursors.length > 0 || next !== undefined) && (

@@ -1,7 +1,7 @@
-import { parseObjectId } from '../../plan/id.ts';
 import type { Quote } from '../../plan/types.ts';
 import { useLoaded } from '../api.ts';
 import { navigate, toHref } from '../location.ts';
+import { toShownId } from '../parts.tsx';
 import { postQuote, toRequest } from './quotes.ts';
 
 /** Asks for the plan that a shopper has now, if the plans of the year before are stored. */
@@ -15,7 +15,7 @@ export function CurrentPlan({ query, quote }: { readonly query: URLSearchParams;
   const plans = (found.value?.previousPlans ?? [])
     .map(({ objectId, planName, issuer = 'Other' }) => {
       // Names are often alike; the id is on the renewal notice.
-      const id = parseObjectId(objectId)?.id ?? objectId;
+      const id = toShownId(objectId);
       return { objectId, issuer, label: planName === undefined ? id : `${planName} (${id})` };
     })
     .sort((a, b) => a.issuer.localeCompare(b.issuer) || a.label.localeCompare(b.label));

@@ -1,11 +1,14 @@
 import type { Quote } from '../../plan/types.ts';
 import { Compared } from '../compared.tsx';
+import { DownloadButton } from '../download.tsx';
 import { Amount, Choices, FilterSheet, SortBy, Tick } from '../filters.tsx';
-import { Link, toCount } from '../parts.tsx';
+import { readPage } from '../location.ts';
+import { Link, Pages, toCount } from '../parts.tsx';
 import { MyCare } from './my-care.tsx';
 import { OfferNotes } from './notes.tsx';
 import { OfferCard } from './offer-card.tsx';
-import { features, noFilters, pageSize, readPage, readSort, sorts } from './quotes.ts';
+import { toOfferSheets } from './offers-workbook.ts';
+import { features, noFilters, pageSize, readSort, sorts } from './quotes.ts';
 import type { Shopper } from './shopper.ts';
 
 /** The plans of a quote, with all that narrows and sorts them. */
@@ -54,6 +57,7 @@ export function Offers(given: {
           </button>
           {filterCount > 0 && <Link to={noFilters}>Clear filters</Link>}
           <SortBy sorts={isDental ? dentalSorts : sorts} value={readSort(query)} />
+          {total > 0 && <DownloadButton fileName="quote" toSheets={() => toOfferSheets(query)} />}
         </div>
         {total === 0 && (
           <p class="card part">
@@ -73,27 +77,6 @@ export function Offers(given: {
         <Compared query={query} />
       </div>
     </div>
-  );
-}
-
-function Pages({ page, last }: { readonly page: number; readonly last: number }) {
-  if (page === 1 && last === 1) return null;
-  return (
-    <nav class="pages row" aria-label="Pages">
-      {page > 1 && (
-        <Link to={{ page: `${Math.min(page - 1, last)}` }} class="button">
-          Previous
-        </Link>
-      )}
-      <span>
-        Page {page} of {last}
-      </span>
-      {page < last && (
-        <Link to={{ page: `${page + 1}` }} class="button">
-          Next
-        </Link>
-      )}
-    </nav>
   );
 }
 

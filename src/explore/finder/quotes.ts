@@ -5,6 +5,7 @@ import { parseObjectId, splitVariant, toObjectId, variantLabels } from '../../pl
 import type { Plan, Quote, QuoteItem, QuotePerson, QuoteRequest, Renewal } from '../../plan/types.ts';
 import { toYearEarlier } from '../../plan/year-earlier.ts';
 import { client, listPlans, take } from '../api.ts';
+import { readPage } from '../location.ts';
 import { isSearch } from '../search.ts';
 import { hasPlace, type Person, readShopper, toNumber } from './shopper.ts';
 
@@ -37,9 +38,6 @@ export const sorts = {
 
 export const readSort = (query: URLSearchParams): keyof typeof sorts =>
   (Object.keys(sorts) as (keyof typeof sorts)[]).find((name) => name === query.get('sort')) ?? 'netPremium';
-
-export const readPage = (query: URLSearchParams): number =>
-  Math.max(Math.floor(Number(query.get('page'))) || 1, 1);
 
 /** The parameters that narrow the list, without values. */
 export const noFilters = {
@@ -107,7 +105,7 @@ export function toListRequest(query: URLSearchParams): QuoteRequest {
   };
 }
 
-export const postQuote = (body: QuoteRequest, signal: AbortSignal): Promise<Quote> =>
+export const postQuote = (body: QuoteRequest, signal: AbortSignal | null = null): Promise<Quote> =>
   take(client.POST('/v1/quotes', { body, signal }));
 
 /** Returns the id of a plan for an address. A variant with cost-sharing reductions would give the income away. */

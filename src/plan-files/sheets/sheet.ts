@@ -33,7 +33,9 @@ export function toSheet<Item>(
   };
 }
 
+export type Facts = readonly (readonly [topic: string, detail: SheetCell])[];
+
 /** Returns the sheet that says what the others show, and what they leave out. */
-export function toAboutSheet(facts: readonly (readonly [topic: string, detail: SheetCell])[]): Sheet {
+export function toAboutSheet(facts: Facts): Sheet {
   return { name: 'About', columns: [{ title: 'Topic' }, { title: 'Detail' }], rows: facts };
 }

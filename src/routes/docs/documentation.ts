@@ -1,3 +1,4 @@
+import { readdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { type AnyElysia, Elysia } from 'elysia';
 import type { SignIn } from '../../auth/sign-in.ts';
@@ -17,7 +18,7 @@ import {
   type Representation,
   represent,
 } from './documents.ts';
-import { createPage, filesPolicy, pagePolicy, redirectPolicy, toExplorerPage } from './page.ts';
+import { createPage, filesPolicy, pagePolicy, redirectPolicy, toExplorerPage, withPreloads } from './page.ts';
 
 export interface DocumentationOptions {
   /** The issuer's public client with which the page signs users in. */
@@ -35,6 +36,7 @@ export interface DocumentationOptions {
 const contractYaml = new URL('../../../openapi.yaml', import.meta.url);
 const contractJson = new URL('../generated/openapi.json', import.meta.url);
 const explorerHtml = new URL('../../explore/index.html', import.meta.url);
+const explorerScripts = new URL('../../explore/generated/', import.meta.url);
 
 /** Files: path, module, media type, and the policy if the file is a page or a worker. */
 const files: readonly (readonly [path: string, module: string, mediaType: string, policy?: string])[] = [
@@ -66,7 +68,14 @@ export async function readDocumentation(
   const { clientId } = options;
   const scopes = listScopes(contract);
   const { html, script } = await createPage(contract, { clientId, scopes });
-  const explorer = await Bun.file(fileURLToPath(explorerHtml)).text();
+  // The parts into which `main.js` is split have a hash in their names.
+  const chunks = (await readdir(explorerScripts)).filter((name) => /^\w+-\w+\.js$/.test(name));
+  const chunkFiles: typeof files = chunks.map((name) => [
+    `/explore/${name}`,
+    `../../explore/generated/${name}`,
+    'text/javascript',
+  ]);
+  const explorer = withPreloads(await Bun.file(fileURLToPath(explorerHtml)).text(), chunks);
 
   const signIn = async (): Promise<SignIn | undefined> => {
     try {
@@ -103,7 +112,7 @@ export async function readDocumentation(
     { path: '/docs/openapi.json', mediaType: 'application/json', current: currentContract },
     fixed('/docs/start.js', 'text/javascript', represent(script)),
     ...(await Promise.all(
-      files.map(async ([path, module, mediaType, policy]) => {
+      [...files, ...chunkFiles].map(async ([path, module, mediaType, policy]) => {
         const content = await read(new URL(import.meta.resolve(module)));
         return fixed(path, mediaType, represent(content, policy));
       }),

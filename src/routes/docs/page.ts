@@ -92,3 +92,11 @@ export function toExplorerPage(
   );
   return html.replace('<body>', () => `<body ${attributes.join(' ')}>`);
 }
+
+/** Lets browsers load the chunks that `main.js` imports together with it, rather than after it. */
+export function withPreloads(html: string, chunks: readonly string[]): string {
+  const links = chunks
+    .filter((name) => name.startsWith('main-'))
+    .map((name) => `<link rel="modulepreload" href="explore/${name}">\n`);
+  return html.replace('</head>', `${links.join('')}</head>`);
+}

@@ -1,0 +1,138 @@
+import { toMetal } from '../../plan/kind.ts';
+import type { MarketPositions } from '../../plan/types.ts';
+import { useLoaded } from '../api.ts';
+import { DownloadButton } from '../download.tsx';
+import { SortBy } from '../filters.tsx';
+import { readPage } from '../location.ts';
+import { Loaded, Pages, toCount, useTitle } from '../parts.tsx';
+import { toStateName } from '../search.ts';
+import { PositionChart } from './chart.tsx';
+import {
+  allLevels,
+  type Choice,
+  loadOptions,
+  loadPositions,
+  markets,
+  type Options,
+  readChoice,
+  readSort,
+} from './choice.ts';
+import { PositionForm } from './form.tsx';
+import { listRows, sortRows, sorts } from './rows.ts';
+import { PositionTable } from './table.tsx';
+import { method, toPositionSheets } from './workbook.ts';
+
+const pageSize = 100;
+
+/** The analyst's view: where each plan ranks in each rating area of a state. */
+export function PositionView({ query }: { readonly query: URLSearchParams }) {
+  useTitle('Market position');
+  const choice = readChoice(query);
+  const options = useLoaded((signal) => loadOptions(choice.state, signal), `${choice.state}`);
+  return (
+    <>
+      <div class="head">
+        <h1>Market position</h1>
+        <p>Where plans rank in each rating area, by monthly premium before any tax credit.</p>
+      </div>
+      <Loaded of={options}>{(loaded) => <Market query={query} choice={choice} options={loaded} />}</Loaded>
+    </>
+  );
+}
+
+interface Chosen {
+  readonly query: URLSearchParams;
+  readonly choice: Choice;
+  readonly options: Options;
+}
+
+function Market({ query, choice, options }: Chosen) {
+  // A table stays on the page until the next one is there, and must keep its own description.
+  const found = useLoaded(
+    async (signal) => ({ positions: await loadPositions(choice, options, signal), choice, options }),
+    JSON.stringify({ ...choice, state: options.state }),
+  );
+  const insurers = found.value?.positions.items.flatMap(({ issuer }) => issuer ?? []) ?? [];
+  return (
+    <>
+      <PositionForm query={query} choice={choice} options={options} insurers={insurers} />
+      <Loaded of={found}>{(shown) => <Results query={query} {...shown} />}</Loaded>
+    </>
+  );
+}
+
+function Results({ query, choice, options, positions }: Chosen & { readonly positions: MarketPositions }) {
+  const { state, planYear, age, assumptions } = positions;
+  const insurer = query.get('insurer') ?? undefined;
+  const sort = readSort(query);
+  const all = listRows(positions);
+  const rows = sortRows(
+    all.filter(({ plan }) => insurer === undefined || plan.issuer === insurer),
+    sort,
+  );
+  const lastPage = Math.max(Math.ceil(rows.length / pageSize), 1);
+  const page = Math.min(readPage(query), lastPage);
+  const level = choice.metal === allLevels ? '' : `${toMetal(choice.metal)} `;
+  const county = options.counties.get(choice.county);
+  const place = county === undefined ? toStateName(state) : `${county}, ${state}`;
+  const subject = `${place}, ${planYear} · ${markets[choice.market]} · Age ${age}`;
+  const planCount = new Set(rows.map(({ plan }) => plan)).size;
+  const toSheets = () =>
+    toPositionSheets(positions, rows, options.counties, [
+      ['Place', place],
+      ['Plan year', planYear],
+      ['Market', markets[choice.market]],
+      ['Age', age],
+      ['Metal level', choice.metal === allLevels ? 'All' : choice.metal],
+      ['Insurer', insurer ?? 'All'],
+      ['Off-exchange plans', choice.hasOffExchange ? 'Included' : 'Not included'],
+      ['Sorted by', sorts[sort]],
+    ]);
+  if (all.length === 0) {
+    return (
+      <p class="card part">
+        No {choice.hasOffExchange ? '' : 'on-exchange '}
+        {level}plans are stored for {subject}.
+      </p>
+    );
+  }
+  return (
+    <>
+      {assumptions.length > 0 && (
+        <ul class="note banner">
+          {assumptions.map(({ text }) => (
+            <li key={text}>{text}</li>
+          ))}
+        </ul>
+      )}
+      {level !== '' && (
+        <PositionChart
+          title={`${choice.metal} premiums by rating area`}
+          subject={subject}
+          areas={positions.ratingAreas}
+          rows={all}
+          insurer={insurer}
+        />
+      )}
+      <div class="tools row">
+        <h2 id="count" aria-live="polite">
+          {toCount(planCount, `${level}plan`)} {insurer !== undefined && `from ${insurer}`}
+        </h2>
+        <SortBy sorts={sorts} value={sort} />
+        <DownloadButton fileName={`market-position-${state}-${planYear}`} toSheets={toSheets} />
+      </div>
+      {rows.length > 0 && (
+        <PositionTable rows={rows.slice((page - 1) * pageSize, page * pageSize)} positions={positions} />
+      )}
+      <Pages page={page} last={lastPage} />
+      <section class="assumptions" aria-labelledby="method">
+        <h2 id="method">How to read this</h2>
+        {Object.entries(method).map(([term, text]) => (
+          <p key={term}>
+            <b>{term}.</b> {text}
+          </p>
+        ))}
+      </section>
+    </>
+  );
+}

@@ -1,0 +1,13 @@
+/** The views that need a sign-in. They are a script of their own, which shoppers never load. */
+import { Files } from './files.tsx';
+import { Operate } from './operate.tsx';
+import { PositionView } from './position/position.tsx';
+import { SearchView } from './search-view.tsx';
+
+export function Tool({ query }: { readonly query: URLSearchParams }) {
+  const view = query.get('view');
+  if (view === 'files') return <Files query={query} />;
+  if (view === 'follow') return <Operate />;
+  if (view === 'position') return <PositionView query={query} />;
+  return <SearchView query={query} />;
+}
