@@ -20,6 +20,7 @@ const clientCommands: Commands = {
   fetch: async () => (await import('./fetch.ts')).fetchPlans,
   import: async () => (await import('./import.ts')).importPlans,
   export: async () => (await import('./export.ts')).exportPlans,
+  census: async () => (await import('./census.ts')).census,
   console: async () => (await import('./console.ts')).devConsole,
 };
 

@@ -31,14 +31,20 @@ export async function get(
   throw new CliError(`${url}${path} responded ${response.status}: ${await readReason(response)}`);
 }
 
-/** Sends a PATCH request that is safe to repeat, again during short outages. Throws a CliError if nothing responds. */
-export async function patch(api: Api, path: string, value: unknown, signal: AbortSignal): Promise<Response> {
+/** Sends a request that is safe to repeat, again during short outages. Throws a CliError if nothing responds. */
+export async function send(
+  api: Api,
+  method: string,
+  path: string,
+  value: unknown,
+  signal: AbortSignal,
+): Promise<Response> {
   const body = JSON.stringify(value);
   for (let attempt = 0; ; attempt++) {
     const delayMs = retryDelaysMs[attempt];
     const headers = { authorization: `Bearer ${await api.newToken()}`, 'content-type': 'application/json' };
     try {
-      const response = await fetch(api.url + path, { method: 'PATCH', headers, body, signal });
+      const response = await fetch(api.url + path, { method, headers, body, signal });
       if (delayMs === undefined || ![429, 502, 503, 504].includes(response.status)) return response;
     } catch (cause) {
       signal.throwIfAborted();

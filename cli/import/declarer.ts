@@ -1,7 +1,7 @@
 import { CliError } from '../../local/cli-error.ts';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { type Declaration, describeDeclaration, toMarketPath } from '../../src/plan-files/declarations.ts';
-import { type Api, patch } from './api.ts';
+import { type Api, send } from './api.ts';
 import { readReason } from './sender.ts';
 
 /** Sends the market declarations of an import. */
@@ -51,7 +51,7 @@ export class Declarer {
   /** Returns false if the API is of a version without declarations. */
   async #send({ market, body }: Declaration): Promise<boolean> {
     if (!this.#isSupported) return false;
-    const response = await patch(this.#api, toMarketPath(market), body, this.#signal);
+    const response = await send(this.#api, 'PATCH', toMarketPath(market), body, this.#signal);
     if (response.ok) {
       this.token = response.headers.get('change-token') ?? undefined;
       return true;

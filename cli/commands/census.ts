@@ -1,0 +1,154 @@
+import { CliError } from '../../local/cli-error.ts';
+import { chooseInstance } from '../../local/instance.ts';
+import { onInterrupt } from '../../local/interrupt.ts';
+import { defineCommand, UsageError, type Values } from '../../src/commands/command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
+import { toMoney } from '../../src/plan/cost-sharing.ts';
+import type { GroupQuote } from '../../src/plan/types.ts';
+import { readCensus } from '../../src/plan-files/census/read-census.ts';
+import {
+  describeCensus,
+  listNotes,
+  listProblems,
+  type Report,
+  toReportSheets,
+} from '../../src/plan-files/census/report.ts';
+import { type Terms, toGroupRequest } from '../../src/plan-files/census/terms.ts';
+import { readAmount, readDay } from '../../src/plan-files/sheets/cells.ts';
+import { writeWorkbook } from '../../src/plan-files/sheets/write-workbook.ts';
+import type { components } from '../../src/routes/generated/types.ts';
+import { send } from '../import/api.ts';
+import { userPath } from '../user-path.ts';
+import { writeWhole } from '../write-whole.ts';
+import { apiOptions, openApi } from './api-options.ts';
+
+const options = {
+  effective: {
+    value: 'DATE',
+    text: 'The first day of coverage, such as 2027-01-01. Ages count on this day.',
+  },
+  out: { value: 'FILE', text: 'The workbook to write: .xlsx.' },
+  zip: { value: 'ZIP', text: "Small group: the employer's ZIP code." },
+  county: { value: 'FIPS', text: "Small group: the employer's county, instead of --zip or with it." },
+  employee: {
+    value: 'SHARE',
+    text: 'Small group: what the employer pays for each employee, such as 75% or 300.00 a month.',
+  },
+  dependents: { value: 'SHARE', text: "Small group: the same for each employee's dependents together." },
+  ichra: { value: 'AMOUNT', text: 'Tests an ICHRA with this monthly allowance instead.' },
+  org: { value: 'ORG', text: 'Quotes the plans of this organization.' },
+  ...apiOptions,
+} as const;
+
+type Problem = components['schemas']['Problem'];
+
+const maxPrinted = 20;
+
+export const census = defineCommand(
+  'census',
+  "quote an employer's census",
+  {
+    purpose:
+      'Prices small-group plans for a census, or tests an individual coverage HRA (ICHRA) for affordability, and writes a ' +
+      'workbook. Names and dates of birth are never sent to the API.',
+    operands: [['FILE', 'The census, as CSV or xlsx. examples/census.csv shows the usual columns.']],
+    options,
+    exitCodes: '1 if a row could not be used or no plan was found; the workbook is still written.',
+    examples: [
+      'census examples/census.csv --effective 2027-01-01 --zip 77002 --employee 75% --out quote.xlsx',
+      'census examples/census.csv --effective 2027-01-01 --ichra 400 --out ichra.xlsx',
+    ],
+  },
+  async ({ values, operands: [path, ...others], env }) => {
+    if (path === undefined || others.length > 0) throw new UsageError('Name one census file.');
+    if (!values.out?.endsWith('.xlsx')) throw new UsageError('Name the workbook: --out quote.xlsx.');
+    const terms = readTerms(values);
+    const [file, out] = [Bun.file(userPath(path)), userPath(values.out)];
+    if (out === file.name) throw new UsageError('--out would overwrite the census. Name another file.');
+    if (!(await file.exists())) throw new CliError(`There is no file ${file.name}.`);
+    const signal = onInterrupt();
+    const read = await readCensus(file, terms.kind, terms.effectiveDate).catch((cause) => {
+      throw cause instanceof ExplainedError ? new CliError(cause.message, { cause }) : cause;
+    });
+    const api = openApi(values, chooseInstance(env), env);
+    const response = await send(api, 'POST', '/v1/group-quotes', toGroupRequest(read, terms), signal);
+    if (!response.ok) throw new CliError(`The census was not quoted: ${await explain(response)}`);
+    const report = { census: read, terms, quote: (await response.json()) as GroupQuote };
+    const workbook = await writeWorkbook(toReportSheets(report));
+    await writeWhole(out, signal, async (written) => void (await Bun.write(written, workbook)));
+
+    const problems = listProblems(report);
+    for (const line of [...shorten(problems), ...shorten(listNotes(report))])
+      console.error(toPrintable(line));
+    for (const line of [describeCensus(report), summarize(report)]) console.log(toPrintable(line));
+    console.error(`The quote is in ${out}.`);
+    return problems.length > 0 || report.quote.total === 0 ? 1 : 0;
+  },
+);
+
+function readTerms(values: Values<typeof options>): Terms {
+  const { zip, county, org } = values;
+  const effectiveDate = readDay(values.effective ?? '');
+  if (effectiveDate === undefined)
+    throw new UsageError('Give the first day of coverage: --effective 2027-01-01.');
+  const common = { effectiveDate, ...(org && { org }) };
+  if (values.ichra !== undefined) {
+    const allowance = readAmount(values.ichra);
+    if (allowance === undefined) throw new UsageError('--ichra takes a monthly amount, such as 400.');
+    if ((zip ?? county ?? values.employee ?? values.dependents) !== undefined)
+      throw new UsageError('--zip, --county, --employee and --dependents do not apply to an ICHRA.');
+    return { ...common, kind: 'ichra', allowance };
+  }
+  if ((zip ?? county) === undefined)
+    throw new UsageError(
+      "Give the employer's --zip or --county for small-group plans, or --ichra with an allowance.",
+    );
+  const contribution = {
+    employee: readShare('--employee', values.employee),
+    dependents: readShare('--dependents', values.dependents),
+  };
+  return {
+    ...common,
+    kind: 'small-group',
+    contribution,
+    ...(zip && { zipCode: zip }),
+    ...(county && { county }),
+  };
+}
+
+/** A bare 75 could be a percentage or dollars, and so could 0.75. */
+function readShare(option: string, text = '0') {
+  const number = readAmount(text.replace(/%$/, '')) ?? Number.NaN;
+  if (text.endsWith('%')) {
+    if (number <= 100) return { percent: number };
+  } else if (number === 0 || number > 100 || (number > 1 && /^\$|\.\d\d$/.test(text)))
+    return { amount: number };
+  throw new UsageError(`${option} takes a percentage such as 75%, or monthly dollars such as 75.00.`);
+}
+
+async function explain(response: Response): Promise<string> {
+  // A proxy may respond with something other than a problem.
+  const problem = (await response.json().catch(() => ({}))) as Partial<Problem>;
+  const { detail = `HTTP ${response.status}.`, errors: [first] = [] } = problem;
+  return first === undefined || first.detail === detail
+    ? detail
+    : `${first.pointer?.slice(1)} ${first.detail}.`;
+}
+
+function shorten(lines: readonly string[]): readonly string[] {
+  const more = lines.length - maxPrinted;
+  return more > 0 ? [...lines.slice(0, maxPrinted), `The workbook lists ${more} more.`] : lines;
+}
+
+function summarize({ quote }: Report): string {
+  const { kind, items: [lowest] = [], total, affordableTotal, minimumAllowance } = quote;
+  if (kind === 'ichra') {
+    if (minimumAllowance === undefined) return 'Nobody could be tested.';
+    return `The ICHRA is affordable for ${affordableTotal}. From ${toMoney(minimumAllowance)} a month, it is for all who were tested.`;
+  }
+  if (lowest === undefined)
+    return `No ${quote.planYear} small-group plan can be quoted in ${quote.countyName}.`;
+  const { planName, objectId, premium, employerCost } = lowest;
+  return `Lowest premium of ${total}: ${planName ?? objectId}, ${toMoney(premium)} a month, of which the employer pays ${toMoney(employerCost)}.`;
+}

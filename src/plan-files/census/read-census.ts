@@ -1,0 +1,206 @@
+/** Reads an employer's census from a CSV file or a workbook, and puts dependents with their employees. */
+import { ExplainedError } from '../../lib/explained-error.ts';
+import { maxEmployees } from '../../plan/group-faults.ts';
+import { independentAge } from '../../plan/household.ts';
+import type { GroupEmployee, GroupQuoteRequest } from '../../plan/types.ts';
+import { type NamedFile, nameOf } from '../sheets/decode.ts';
+import { openTables } from '../sheets/table.ts';
+import { CensusRow, type Member } from './census-row.ts';
+import { type CensusTable, openCensusTable } from './census-table.ts';
+import type { Relationship } from './values.ts';
+
+export interface CensusEmployee {
+  /** As a spreadsheet counts. */
+  readonly row: number;
+  readonly id: string;
+  readonly name: string;
+  /** All that may be sent to the API. Undefined if the employee is left out. */
+  readonly facts?: GroupEmployee;
+  readonly leftOut?: 'Waived' | 'Not eligible' | 'Unreadable';
+}
+
+export interface Census {
+  readonly file: string;
+  readonly employees: readonly CensusEmployee[];
+  /** Cells that could not be used, each with its row and column. */
+  readonly problems: readonly string[];
+  /** What was assumed or skipped. */
+  readonly notes: readonly string[];
+}
+
+interface Dependent {
+  readonly row: CensusRow;
+  /** Undefined if it is unreadable. */
+  readonly relationship: Relationship | undefined;
+}
+
+interface Family {
+  readonly row: CensusRow;
+  readonly dependents: Dependent[];
+}
+
+/**
+ * Reads only what a kind of quote needs. A family with an unreadable cell is left out whole, so that none is underpriced.
+ *
+ * @param effectiveDate on which ages count
+ * @throws {ExplainedError} if the file is no census, or nobody in it can be quoted
+ */
+export async function readCensus(
+  file: NamedFile,
+  kind: GroupQuoteRequest['kind'],
+  effectiveDate: string,
+): Promise<Census> {
+  const name = nameOf(file);
+  const tables: CensusTable[] = [];
+  for (const table of (await openTables(file)) ?? []) {
+    const opened = await openCensusTable(table, effectiveDate);
+    if (opened !== undefined) tables.push(opened);
+  }
+  checkColumns(name, tables, kind);
+  const notes: string[] = [];
+  const rows = tables.map((table) => table.rows.map((row) => new CensusRow(table, row)));
+  const families = findFamilies(tables, rows, notes);
+  checkFamilies(name, families);
+  const employees = families.map((family): CensusEmployee => {
+    const { place, id, name } = family.row;
+    return {
+      row: place.row,
+      id,
+      name,
+      ...(kind === 'ichra' ? readOffer(family) : readEnrollment(family, notes)),
+    };
+  });
+  const unused = tables.flatMap(({ unusedTitles }) => unusedTitles);
+  if (unused.length > 0) notes.push(`These columns are not used: ${[...new Set(unused)].join(', ')}.`);
+  const problems = rows.flat().flatMap((row) => row.problems);
+  if (employees.every(({ facts }) => facts === undefined))
+    throw new ExplainedError([`No employee in ${name} can be quoted.`, ...problems.slice(0, 3)].join(' '));
+  return { file: name, employees, problems, notes };
+}
+
+function checkColumns(file: string, tables: readonly CensusTable[], kind: GroupQuoteRequest['kind']): void {
+  const require = (columns: readonly string[], wanted: string) => {
+    if (!tables.some(({ titles }) => columns.some((column) => titles.has(column))))
+      throw new ExplainedError(`${file} needs a header row with ${wanted}.`);
+  };
+  require(['birth', 'age'], '"Date of birth" or "Age", and another column such as "Name" or "Relationship"');
+  if (kind !== 'ichra') return;
+  require(['zipCode', 'county'], '"ZIP code" or "County" for an ICHRA');
+  require([
+    'income',
+    'yearlyPay',
+    'monthlyPay',
+    'hourlyPay',
+    'pay',
+  ], '"Annual salary" or "Hourly rate" for an ICHRA');
+}
+
+function checkFamilies(file: string, families: readonly Family[]): void {
+  if (families.length === 0)
+    throw new ExplainedError(`${file} has no employee. Mark each one as EE under "Relationship".`);
+  if (families.length > maxEmployees)
+    throw new ExplainedError(`${file} has more than 5,000 employees. Split it into several files.`);
+  const sheets = new Set(families.map(({ row }) => row.place.sheet ?? row.place.file));
+  if (sheets.size > 1)
+    throw new ExplainedError(
+      `${file} has employees in ${[...sheets].join(' and ')}. Keep them in one sheet.`,
+    );
+}
+
+/** A dependent belongs to the employee with the same id, or else to the one above. */
+function findFamilies(
+  tables: readonly CensusTable[],
+  rows: readonly CensusRow[][],
+  notes: string[],
+): Family[] {
+  const families: Family[] = [];
+  const byKey = new Map<string, Family>();
+  const dependents: (Dependent & { readonly above: Family | undefined })[] = [];
+  for (const [at, { namesEmployees }] of tables.entries()) {
+    let above: Family | undefined;
+    for (const row of rows[at] ?? []) {
+      if (row.isFooter) {
+        notes.push(`Row ${row.place.row} is skipped as a total or a remark.`);
+        continue;
+      }
+      const { key } = row;
+      const stated = row.readRelationship();
+      const isNew = key !== '' && !byKey.has(key);
+      if (stated !== 'self' && (stated !== 'unstated' || (namesEmployees && !isNew))) {
+        const relationship = stated === 'unstated' ? row.refuse('relationship') : stated;
+        dependents.push({ row, relationship, above });
+        continue;
+      }
+      above = { row, dependents: [] };
+      families.push(above);
+      const twin = byKey.get(key)?.row;
+      if (twin !== undefined) {
+        const problem = (other: CensusRow) =>
+          `is also the employee in row ${other.place.row}: state each relationship`;
+        twin.refuse(twin.keyColumn, problem(row));
+        row.refuse(row.keyColumn, problem(twin));
+      } else if (isNew) byKey.set(key, above);
+    }
+  }
+  // Some files number every person, and then ids link nobody.
+  const areLinked = dependents.some(({ row }) => byKey.has(row.key));
+  if (!areLinked && dependents.length > 0)
+    notes.push('Each dependent is taken to belong to the employee above.');
+  for (const { above, ...dependent } of dependents) {
+    const { row } = dependent;
+    const family = areLinked && row.key !== '' ? byKey.get(row.key) : above;
+    if (family !== undefined) family.dependents.push(dependent);
+    else if (row.key === '') row.refuse('relationship', 'has no employee above it');
+    else row.refuse(row.keyColumn, 'is not an employee in this file');
+  }
+  return families;
+}
+
+type Outcome = Pick<CensusEmployee, 'facts' | 'leftOut'>;
+
+/** An offer is tested for the employee alone, and also for one who waives it. */
+function readOffer({ row }: Family): Outcome {
+  if (row.hasLeft) return { leftOut: 'Not eligible' };
+  const employee = row.readMember('self', false);
+  const offer = row.readOffer();
+  if (employee === undefined || row.problems.length > 0) return { leftOut: 'Unreadable' };
+  return { facts: { ...offer, people: [employee] } };
+}
+
+function readEnrollment({ row, dependents }: Family, notes: string[]): Outcome {
+  if (row.hasLeft) return { leftOut: 'Not eligible' };
+  const coverage = row.readCoverage();
+  if (coverage === 'waived') return { leftOut: 'Waived' };
+  const isCovered = (relationship: Relationship | undefined) => {
+    const excluded = relationship === 'spouse' ? 'children' : 'spouse';
+    if (coverage !== 'employee' && coverage !== excluded) return true;
+    notes.push(`Row ${row.place.row}: a dependent is left out, whom the coverage tier does not include.`);
+    return false;
+  };
+  const employee = row.readMember('self', true);
+  const others: Member[] = row.readRelatives().filter(({ relationship }) => isCovered(relationship));
+  for (const { row: own, relationship } of dependents) {
+    if (
+      relationship === undefined ||
+      own.hasLeft ||
+      own.readCoverage() === 'waived' ||
+      !isCovered(relationship)
+    )
+      continue;
+    const member = own.readMember(relationship, true);
+    if (relationship === 'spouse' && others.some((each) => each.relationship === 'spouse'))
+      own.refuse('relationship', `is a second spouse of the employee in row ${row.place.row}`);
+    if (member !== undefined) others.push(member);
+  }
+  const isReadable = [row, ...dependents.map((each) => each.row)].every(
+    ({ problems }) => problems.length === 0,
+  );
+  if (employee === undefined || !isReadable) return { leftOut: 'Unreadable' };
+  if (others.length === 0 && coverage !== 'any' && coverage !== 'employee') {
+    row.refuse('coverage', 'includes dependents, but none is listed: add their dates of birth');
+    return { leftOut: 'Unreadable' };
+  }
+  if (others.some(({ age, relationship }) => relationship === 'dependent' && age >= independentAge))
+    notes.push(`Row ${row.place.row}: a dependent of 26 or older is priced, but may not be eligible.`);
+  return { facts: { people: [employee, ...others] } };
+}

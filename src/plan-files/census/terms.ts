@@ -1,0 +1,16 @@
+/** The request for a census. It is small, so that the page can load it without the readers. */
+import type { GroupQuoteRequest } from '../../plan/types.ts';
+import type { Census } from './read-census.ts';
+
+/** What the employer offers. */
+export type Terms = Omit<GroupQuoteRequest, 'employees'> & { readonly effectiveDate: string };
+
+export const listQuoted = ({ employees }: Census) => employees.filter(({ facts }) => facts !== undefined);
+
+/** Names, ids and dates of birth stay behind. */
+export function toGroupRequest(census: Census, terms: Terms): GroupQuoteRequest {
+  const employees = census.employees.flatMap(({ facts }) => facts ?? []);
+  return terms.kind === 'ichra'
+    ? { ...terms, employees }
+    : { ...terms, employees, include: ['shares'], limit: 1_000 };
+}
