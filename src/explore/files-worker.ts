@@ -5,6 +5,8 @@
 import { toReason } from '../lib/error-reason.ts';
 import { ExplainedError } from '../lib/explained-error.ts';
 import { type ChangeLine, describeChanges } from '../plan/describe.ts';
+import { type Census, readCensus } from '../plan-files/census/read-census.ts';
+import type { Terms } from '../plan-files/census/terms.ts';
 import { type Decision, isWritten, type Note } from '../plan-files/decide.ts';
 import { type Declaration, describeDeclaration } from '../plan-files/declarations.ts';
 import { openFiles } from '../plan-files/layouts.ts';
@@ -39,6 +41,8 @@ export interface Tasks {
   undo(given: object): Saved;
   /** Writes the plans of a list to a workbook. */
   download(given: { readonly query: string }): Downloaded;
+  /** Reads an employer's census. */
+  census(given: { readonly file: File; readonly terms: Terms }): Census;
   /** Writes any sheets to a workbook. */
   write(given: { readonly sheets: readonly Sheet[] }): Blob;
 }
@@ -180,12 +184,18 @@ const isSaving = (name: keyof Tasks): boolean => name === 'save' || name === 'un
 
 async function run({ name, given, connection }: Request): Promise<unknown> {
   if (name === 'write') return await writeWorkbook(given.sheets);
+  if (name === 'census') return await readCensus(given.file, given.terms.kind, given.terms.effectiveDate);
   const api = new FilesApi(connection);
   if (name === 'check') return await check(api, given);
   if (name === 'download') return await download(api, given);
   if (saving === undefined) throw new ExplainedError('There is nothing to save.');
   if (name === 'undo') saving = new Saving(api, saving.undo, false, formerMarkets);
   return await saving.run(onProgress);
+}
+
+function listFiles({ name, given }: Request): readonly File[] {
+  if (name === 'census') return [given.file];
+  return name === 'check' ? given.files : [];
 }
 
 /** Whether browsers still read files: not if they were saved or removed since they were chosen. */
@@ -202,7 +212,7 @@ addEventListener('message', async ({ data }: MessageEvent<Request | 'stop'>) => 
   try {
     say({ result: await run(data) });
   } catch (error) {
-    const isStale = data.name === 'check' && !(await areReadable(data.given.files));
+    const isStale = !(await areReadable(listFiles(data)));
     say({
       error: isStale
         ? 'The file has changed or is in use. Save it, close it in other programs, and choose it again.'

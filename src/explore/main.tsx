@@ -11,7 +11,7 @@ import { upgradeLink } from './released-links.ts';
 import { isSearch } from './search.ts';
 import { finishSignIn, isPublic, mayHave, readToken, signIn, signOut } from './session.ts';
 
-const toolViews = ['files', 'follow', 'position'];
+const toolViews = ['census', 'files', 'follow', 'position'];
 
 function App(given: { readonly failure: string | undefined }) {
   const [failure, setFailure] = useState(given.failure);
@@ -43,6 +43,9 @@ function App(given: { readonly failure: string | undefined }) {
               </a>
               <a href="?list=all" aria-current={toCurrent(!isTool && isSearch(query))}>
                 Search<span class="wide"> all plans</span>
+              </a>
+              <a href="?view=census" aria-current={toCurrent(view === 'census')}>
+                Employers
               </a>
               <a href="?view=position" aria-current={toCurrent(view === 'position')}>
                 Market<span class="wide"> position</span>

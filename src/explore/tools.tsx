@@ -1,4 +1,5 @@
 /** The views that need a sign-in. They are a script of their own, which shoppers never load. */
+import { CensusView } from './census/census-view.tsx';
 import { Files } from './files.tsx';
 import { Operate } from './operate.tsx';
 import { PositionView } from './position/position.tsx';
@@ -6,6 +7,7 @@ import { SearchView } from './search-view.tsx';
 
 export function Tool({ query }: { readonly query: URLSearchParams }) {
   const view = query.get('view');
+  if (view === 'census') return <CensusView />;
   if (view === 'files') return <Files query={query} />;
   if (view === 'follow') return <Operate />;
   if (view === 'position') return <PositionView query={query} />;

@@ -186,7 +186,7 @@ export function HouseholdForm(given: {
 const elsewhere: Query = { issuer: '', compare: '', currentPlan: '' };
 
 /** Returns the counties that a text most likely means. */
-async function findPlaces(q: string): Promise<readonly Place[]> {
+export async function findPlaces(q: string): Promise<readonly Place[]> {
   const { items } = await take(client.GET('/v1/places', { params: { query: { q } } }));
   // Five digits may also be the code of a county, which shoppers do not know.
   const byZipCode = items.filter(({ zipCode }) => zipCode !== undefined);

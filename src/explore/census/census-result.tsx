@@ -1,0 +1,227 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { toDollars } from '../../plan/cost-sharing.ts';
+import type { GroupQuoteItem } from '../../plan/types.ts';
+import type { CensusEmployee } from '../../plan-files/census/read-census.ts';
+import {
+  describeCensus,
+  describeOffer,
+  describeTier,
+  type Line,
+  listAges,
+  listLines,
+  listNotes,
+  listProblems,
+  listShares,
+  type Report,
+  toReportSheets,
+} from '../../plan-files/census/report.ts';
+import { DownloadButton } from '../download.tsx';
+import { Long } from '../files-review.tsx';
+import { Metal, toCount, toPremium } from '../parts.tsx';
+
+export function CensusResult({ report }: { readonly report: Report }) {
+  const { quote, terms } = report;
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus(), []);
+  const problems = listProblems(report);
+  const fictional = quote.assumptions.find(({ code }) => code === 'fictional')?.text;
+  return (
+    <section class="census" aria-labelledby="result">
+      {fictional !== undefined && <p class="note banner">{fictional}</p>}
+      <div class="row">
+        <div>
+          <h2 id="result" ref={heading} tabIndex={-1}>
+            {toHeading(report)}
+          </h2>
+          <p class="soft">
+            Coverage from {new Date(terms.effectiveDate).toLocaleDateString('en-US', longDay)} for{' '}
+            {describeCensus(report)} {describeOffer(terms)}
+          </p>
+        </div>
+        <span class="push">
+          <DownloadButton fileName={`${quote.kind}-quote`} toSheets={() => toReportSheets(report)} />
+        </span>
+      </div>
+      {problems.length > 0 && (
+        <div class="card part note" role="alert">
+          <h3>Fix these rows and choose the file again</h3>
+          <Long of={problems}>{(text) => <p key={text}>{text}</p>}</Long>
+        </div>
+      )}
+      {quote.kind === 'ichra' ? <Affordability report={report} /> : <Plans report={report} />}
+      <div class="assumptions">
+        <h2>About this quote</h2>
+        <Long of={listNotes(report).filter((text) => text !== fictional)}>
+          {(text, at) => <p key={at}>{text}</p>}
+        </Long>
+      </div>
+    </section>
+  );
+}
+
+const longDay = { dateStyle: 'long', timeZone: 'UTC' } as const;
+
+function toHeading({ quote }: Report): string {
+  const { kind, total = 0, affordableTotal, employees, failedTotal } = quote;
+  if (kind === 'ichra')
+    return `Affordable for ${affordableTotal} of ${toCount(employees.length - failedTotal, 'employee')}`;
+  return `${toCount(total, 'small-group plan')} in ${quote.countyName}`;
+}
+
+type Column<Item> = readonly [title: string, show: (item: Item) => ComponentChildren];
+
+const rowsAtOnce = 50;
+
+/** The first column names each row. */
+function Table<Item>(given: { readonly columns: readonly Column<Item>[]; readonly items: readonly Item[] }) {
+  const { columns, items } = given;
+  const [shown, setShown] = useState(rowsAtOnce);
+  return (
+    <div class="card">
+      <table class="plans">
+        <thead>
+          <tr>
+            {columns.map(([title]) => (
+              <th key={title} scope="col">
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {items.slice(0, shown).map((item, row) => (
+            <tr key={row}>
+              {columns.map(([title, show], at) =>
+                at === 0 ? (
+                  <th key={title} scope="row">
+                    {show(item)}
+                  </th>
+                ) : (
+                  <td key={title} data-label={title}>
+                    {show(item)}
+                  </td>
+                ),
+              )}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {items.length > shown && (
+        <button class="plain" type="button" onClick={() => setShown(shown + rowsAtOnce)}>
+          Show more ({items.length.toLocaleString('en-US')} in all)
+        </button>
+      )}
+    </div>
+  );
+}
+
+const showAmount = (amount: number | undefined) => (amount === undefined ? '–' : toPremium(amount));
+
+function showBoth(main: ComponentChildren, below: string | undefined) {
+  return (
+    <>
+      {main} <small>{below}</small>
+    </>
+  );
+}
+
+const showLimit = (own: number | undefined, family: number | undefined) =>
+  showBoth(
+    own === undefined ? 'Unknown' : toDollars(own),
+    family === undefined ? '' : `Family: ${toDollars(family)}`,
+  );
+
+const toName = ({ name, id, row }: CensusEmployee): string => name || id || `Row ${row}`;
+
+const planColumns: readonly Column<GroupQuoteItem>[] = [
+  [
+    'Plan',
+    (plan) => (
+      <>
+        <b>{plan.planName ?? plan.objectId}</b>
+        <p class="about row">
+          <Metal level={plan.metalLevel} />
+          <small>{[plan.planType, plan.issuer].filter(Boolean).join(' · ')}</small>
+        </p>
+      </>
+    ),
+  ],
+  ['Monthly premium', ({ premium }) => <b>{toPremium(premium)}</b>],
+  [
+    'Employer pays',
+    ({ employerCost }) => showBoth(toPremium(employerCost), `${toDollars(12 * employerCost)} a year`),
+  ],
+  ['Employees pay', ({ employeeCost }) => toPremium(employeeCost)],
+  ['Deductible', (plan) => showLimit(plan.deductible, plan.familyDeductible)],
+  ['Out-of-pocket maximum', (plan) => showLimit(plan.outOfPocketLimit, plan.familyOutOfPocketLimit)],
+];
+
+const shareColumns: readonly Column<ReturnType<typeof listShares>[number]>[] = [
+  ['Employee', toName],
+  ['Coverage', describeTier],
+  ['Ages', listAges],
+  ['Monthly premium', ({ premium }) => toPremium(premium)],
+  ['Employer pays', ({ employerCost }) => toPremium(employerCost)],
+  ['Employee pays', ({ employeeCost }) => <b>{toPremium(employeeCost)}</b>],
+];
+
+function Plans({ report: { census, quote } }: { readonly report: Report }) {
+  const { items = [] } = quote;
+  const [chosen, setChosen] = useState(0);
+  const plan = items[chosen];
+  if (plan === undefined)
+    return (
+      <p>
+        No small-group plan for {quote.planYear} can be quoted here. An ICHRA uses individual plans instead.
+      </p>
+    );
+  return (
+    <>
+      <Table columns={planColumns} items={items} />
+      <div class="field">
+        <label for="shares">Cost by employee in</label>
+        <select id="shares" onChange={({ currentTarget }) => setChosen(currentTarget.selectedIndex)}>
+          {items.map(
+            ({ objectId, planName, shares }) =>
+              shares && <option key={objectId}>{planName ?? objectId}</option>,
+          )}
+        </select>
+      </div>
+      <Table columns={shareColumns} items={listShares(census, plan)} />
+    </>
+  );
+}
+
+function showVerdict({ result, leftOut }: Line) {
+  if (result?.isAffordable === undefined) return leftOut ?? 'Not tested';
+  return result.isAffordable ? 'Yes' : <b class="warn">No</b>;
+}
+
+const describePlace = (line: Line): string | undefined =>
+  line.result?.countyName && `Age ${listAges(line)}, ${line.result.countyName}`;
+
+const ichraColumns: readonly Column<Line>[] = [
+  ['Employee', (line) => showBoth(toName(line), describePlace(line))],
+  ['Yearly income', ({ facts }) => (facts?.income === undefined ? '–' : toDollars(facts.income))],
+  ['Lowest silver', ({ result }) => showAmount(result?.lowestSilver)],
+  ['After allowance', ({ result }) => showAmount(result?.employeeCost)],
+  ['Affordable up to', ({ result }) => showAmount(result?.affordableCost)],
+  ['Affordable', showVerdict],
+  ['Minimum allowance', ({ result }) => showAmount(result?.minimumAllowance)],
+];
+
+function Affordability({ report }: { readonly report: Report }) {
+  const { minimumAllowance } = report.quote;
+  return (
+    <>
+      {minimumAllowance !== undefined && (
+        <p>
+          An allowance of <b>{toPremium(minimumAllowance)}</b> a month is affordable for everyone who was
+          tested.
+        </p>
+      )}
+      <Table columns={ichraColumns} items={listLines(report)} />
+    </>
+  );
+}
