@@ -5,6 +5,7 @@ import { assignCodes } from '../src/plan/service-codes.ts';
 import type { Quote } from '../src/plan/types.ts';
 import { residentMiB } from '../test/support/memory.ts';
 import type { Bench, Place } from './bench.ts';
+import { measureCensus } from './census.ts';
 import { services, writeFederalFiles } from './federal-files.ts';
 import { federal, listPlans, type StandardPlan } from './federal-market.ts';
 import type { RequestKind } from './harness/load.ts';
@@ -40,6 +41,7 @@ export const quotesBench: Bench = {
     const imported = await measureImport(place, openRedis(place), files);
     const api = { url: place.apiUrl, token: place.token };
     const inTexas = plans.filter(({ insurer }) => insurer.state.code === 'TX');
+    const census = await measureCensus(api);
     const first = await quoteEach(api, listCounties(inTexas));
     const rows = await measureRates(place, inTexas);
     const everywhere = await quoteEach(api, listCounties(plans));
@@ -52,6 +54,7 @@ export const quotesBench: Bench = {
         'ms',
       ],
       ...rows,
+      ...census,
       [`API after all ${everywhere.totals.length} counties, memory`, residentMiB(pid).toFixed(0), 'MiB'],
       ...(await measurePositions(api)),
     ]);
