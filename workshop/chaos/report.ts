@@ -23,7 +23,7 @@ export function scheduleTable(schedule: readonly PlannedFault[]): string {
 function listFindings({ findings, organisations, idleAfterMs }: Report): Findings {
   return new Map([
     ...findings,
-    ['organisations that waited too long', organisations.flatMap(listExcessiveWaits)],
+    ['organizations that waited too long', organisations.flatMap(listExcessiveWaits)],
     ['pending for ever', idleAfterMs === undefined ? 1 : 0],
   ]);
 }
@@ -75,7 +75,7 @@ export function reportText(report: Report): string {
     ]),
     table([
       [
-        'organisation',
+        'organization',
         'clients',
         'writes acknowledged',
         'largest plan',

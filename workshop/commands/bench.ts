@@ -14,8 +14,8 @@ export const bench = defineCommand(
   'run the benchmarks',
   {
     purpose:
-      'Measures the cost of requests, searches, Redis functions, and of a write in the whole system. Each benchmark ' +
-      'gets engines of its own and prints a table. The exit code does not depend on the results. ' +
+      'Measures the cost of requests, searches, Redis functions, and an end-to-end write. Each benchmark ' +
+      'gets its own engines and prints a table. The exit code does not depend on the results. ' +
       'See docs/performance.md.',
     usage: '[name…] [--slices N] [--turns N]',
     operands: [
@@ -26,12 +26,12 @@ export const bench = defineCommand(
       slices: {
         default: '9',
         value: 'N',
-        text: 'Number of measurements of each side where a benchmark compares two.',
+        text: 'Number of measurements per side when a benchmark compares two.',
       },
       turns: {
         default: '3',
         value: 'N',
-        text: 'Number of bursts in the benchmark day, and of rounds of the benchmark failover.',
+        text: 'Number of bursts in the day benchmark, and of rounds in the failover benchmark.',
       },
     },
     examples: ['bench', 'bench create --slices 21'],

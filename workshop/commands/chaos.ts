@@ -31,10 +31,10 @@ export const chaos = defineCommand(
     options: {
       seed: {
         value: 'N',
-        text: 'Seed of the faults and writes. The same seed repeats them. Default: a new one.',
+        text: 'Seed for the faults and writes. The same seed repeats them. Default: a new one.',
       },
       minutes: { default: '3', value: 'N', text: 'Duration in minutes, 1 to 1440.' },
-      'empty-redis': { text: 'Also delete the data of Redis once.' },
+      'empty-redis': { text: 'Also wipe the Redis data once.' },
       replicas: { text: 'Run Redis with two replicas and three Sentinels, and let it fail over.' },
       report: { value: 'FILE', text: 'Also write the report to this file.' },
     },
@@ -55,7 +55,7 @@ export const chaos = defineCommand(
 
     if (values.replicas && values['empty-redis'])
       throw new CliError(
-        'Choose one of --replicas and --empty-redis: replicas are there so that Redis is never empty.',
+        '--replicas cannot be combined with --empty-redis, because replicas keep Redis from ever being empty.',
       );
     const env = { ...given, [replicasVariable]: values.replicas ? '1' : '' };
     const instance = openInstance('test', env);

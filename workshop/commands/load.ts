@@ -21,19 +21,19 @@ export const load = defineCommand(
     options: {
       rate: { value: 'N', text: 'Requests per second. The default depends on the script.' },
       duration: { value: '3m', text: 'Duration of the load, such as 90s or 3m.' },
-      vus: { value: 'N', text: 'Concurrent clients of crud.' },
+      vus: { value: 'N', text: 'Number of concurrent clients for crud.' },
       plans: {
         value: 'N',
         text: 'Number of plans to create before the load. For import: number of plans to import.',
       },
       fault: { text: 'Stop es02 during the middle third. Requires --duration.' },
-      keep: { text: 'Do not delete the plans afterwards.' },
+      keep: { text: 'Do not delete the plans afterward.' },
       report: { value: 'FILE', text: 'Write the HTML report to this file.' },
       url: { value: 'URL', text: 'URL of another API.' },
-      token: { value: 'TOKEN', text: 'Bearer token for --url, with the scopes plans:read and plans:write.' },
-      org: { default: 'load.example', value: 'ORG', text: 'The organisation that owns the plans.' },
+      token: { value: 'TOKEN', text: 'Bearer token for --url, with the plans:read and plans:write scopes.' },
+      org: { default: 'load.example', value: 'ORG', text: 'The organization that owns the plans.' },
     },
-    exitCodes: '1 also if a threshold was missed or an acknowledged write was lost.',
+    exitCodes: '1 on any error, including if a threshold was missed or an acknowledged write was lost.',
     examples: [
       'load steady',
       'load steady --duration 3m --fault',
@@ -43,7 +43,7 @@ export const load = defineCommand(
   async ({ values, operands, env }) => {
     const instance = chooseInstance(env);
     const [script] = operands;
-    if (script === undefined || operands.length > 1) throw new CliError('Give one load script.');
+    if (script === undefined || operands.length > 1) throw new CliError('Specify one load script.');
     const { duration, org, plans, rate, token, url, vus } = values;
     if (values.fault && duration === undefined) throw new CliError('--fault requires --duration.');
     if (values.fault && url !== undefined) throw new CliError('--fault cannot be combined with --url.');

@@ -16,7 +16,7 @@ export const test = defineCommand(
   'run the tests',
   {
     purpose:
-      'Runs the test suites. Those that need engines use a separate, empty instance, which is removed afterwards. ' +
+      'Runs the test suites. Those that need engines use a separate, empty instance, which is removed afterward. ' +
       'The last line is `N passed, N failed`. See docs/testing.md.',
     operands: [
       [
@@ -26,19 +26,22 @@ export const test = defineCommand(
       ],
     ],
     options: {
-      all: { text: 'Then run the long tests, too.' },
+      all: { text: 'Also run the long tests.' },
       everything: {
-        text: 'As --all, with every long suite and case: otherwise the seed chooses some.',
+        text: 'Like --all, but with every long suite and case instead of a seeded sample.',
       },
       seed: { value: 'N', text: 'Choose the same cases as the run that printed this seed.' },
-      minutes: { value: 'N', text: 'Start no long tests after this time. They count as skipped.' },
+      minutes: {
+        value: 'N',
+        text: 'Do not start long tests after this many minutes. The rest count as skipped.',
+      },
       name: { value: 'TEXT', text: 'Only run tests whose names contain this text.' },
       engines: {
         value: 'SET',
         text: `Run on ${engineSets.join(' or ')}, each with RabbitMQ 4.2, from conda-forge. Needs micromamba.`,
       },
       'newer-engines': {
-        text: `Then repeat the chosen tests of ${repeatedNames.join(', ')} on each such set.`,
+        text: `Also run the chosen ${repeatedNames.join(', ')} tests on each of those sets.`,
       },
       elasticsearch: { value: 'URL', text: 'Use this Elasticsearch, which must have no indices.' },
     },

@@ -113,10 +113,10 @@ function refuseContradictions(query: Requests['listPlans']['query']): void {
     ],
     [
       county === undefined && (people > 0 || zipCode !== undefined),
-      'Prices depend on the county: add county, such as county=48201.',
+      'Premiums depend on the county; add county, such as county=48201.',
     ],
     [isCost(sort) && people === 0, `To sort by ${sort}, add county and age.`],
-    [people > maxPeople, `A family has at most ${maxPeople} members here.`],
+    [people > maxPeople, `A list can price at most ${maxPeople} family members.`],
     [
       query.premiumMax !== undefined && people !== 1,
       "premiumMax is for one person: give one age, or sort a family's plans by premium instead.",
@@ -159,7 +159,7 @@ function decodePlace(order: ListOrder, cursor: string): PlanPlace {
   if (Array.isArray(position) && position.length === (isById ? 1 : 2) && position.every(isValue)) {
     return position;
   }
-  throw new Failure('malformed-parameter', 'The cursor belongs to another list. Start again without one.');
+  throw new Failure('malformed-parameter', 'The cursor belongs to another list. Start over without one.');
 }
 
 function parse(text: string): unknown {
