@@ -154,17 +154,18 @@ function groupPlans(plans: ReadonlyMap<string, BenchmarkPlan>): Part<'benchmarkP
 
 /** The crosswalk file has a row for each county, or for each ZIP code of a part of one. */
 function groupRenewals(renewals: readonly Renewal[]): Part<'crosswalk'> {
-  const groups = Map.groupBy(renewals, ({ from, to, reason, county, zipCode }) =>
-    JSON.stringify([from, to, reason, zipCode === undefined ? '' : county]),
+  const groups = Map.groupBy(renewals, ({ from, to, ageOffTo, reason, county, zipCode }) =>
+    JSON.stringify([from, to, ageOffTo, reason, zipCode === undefined ? '' : county]),
   );
   return [...groups.values()].map((rows) => {
     // No group is empty.
-    const { from, to, reason } = rows[0] as Renewal;
+    const { from, to, ageOffTo, reason } = rows[0] as Renewal;
     const counties = [...new Set(rows.map(({ county }) => county))];
     const zipCodes = [...new Set(rows.flatMap(({ zipCode }) => zipCode ?? []))];
     return {
       from,
       ...(to !== undefined && { to }),
+      ...(ageOffTo !== undefined && { ageOffTo }),
       reason,
       counties,
       ...(zipCodes.length > 0 && { zipCodes }),

@@ -89,6 +89,8 @@ export interface Renewal {
   readonly from: string;
   /** Undefined if the plan ends. */
   readonly to: string | undefined;
+  /** The successor for members who age out of a catastrophic or child-only plan. */
+  readonly ageOffTo: string | undefined;
   readonly county: string;
   /** Undefined for the whole county. */
   readonly zipCode: string | undefined;

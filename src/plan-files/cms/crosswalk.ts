@@ -44,7 +44,14 @@ export async function* readCrosswalk(file: CmsFile, states: States): AsyncGenera
     );
     if (to === undefined || county === undefined || reason === undefined || zipCode.kind === 'unreadable')
       return;
-    const renewal = { from, to: to === noPlan ? undefined : to, zipCode: zipCode.value || undefined, reason };
+    const ageOffTo = row.read(`AgeOffPlanID_${planYear}`, readPlanId);
+    const renewal = {
+      from,
+      to: to === noPlan ? undefined : to,
+      ageOffTo: ageOffTo === noPlan ? undefined : ageOffTo,
+      zipCode: zipCode.value || undefined,
+      reason,
+    };
     for (const code of toCurrentCodes(county))
       getOrAdd(byState, state, () => []).push({ ...renewal, county: code });
   });

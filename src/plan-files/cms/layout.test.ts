@@ -44,11 +44,11 @@ test('ignores the rows of other states, with all their faults', async () => {
 });
 
 test('reads renewals from the Plan ID Crosswalk', async () => {
-  const crosswalk = `State,PlanID_2026,FIPSCode,ZipCode,CrosswalkLevel,ReasonForCrosswalk,PlanID_2027
-NH,11111NH0010001,33001,00000,1,2,11111NH0010002
-NH,11111NH0010001,33003,3813,3,4,00000XX0000000
-NH,11111NH0010003,33001,0,1,2,
-TX,11111TX0010001,48001,0,0,0,11111TX0010001`;
+  const crosswalk = `State,PlanID_2026,FIPSCode,ZipCode,CrosswalkLevel,ReasonForCrosswalk,PlanID_2027,AgeOffPlanID_2027
+NH,11111NH0010001,33001,00000,1,2,11111NH0010002,11111NH0010005
+NH,11111NH0010001,33003,3813,3,4,00000XX0000000,00000XX0000000
+NH,11111NH0010003,33001,0,1,2,,
+TX,11111TX0010001,48001,0,0,0,11111TX0010001,`;
   expect(await read([crosswalk], 'NH')).toMatchObject([
     { kind: 'cell', cell: { row: 4, column: 'PlanID_2027' } },
     {
@@ -56,8 +56,22 @@ TX,11111TX0010001,48001,0,0,0,11111TX0010001`;
       state: 'NH',
       planYear: 2027,
       renewals: [
-        { from: '11111NH0010001', to: '11111NH0010002', county: '33001', zipCode: undefined, reason: 2 },
-        { from: '11111NH0010001', to: undefined, county: '33003', zipCode: '03813', reason: 4 },
+        {
+          from: '11111NH0010001',
+          to: '11111NH0010002',
+          ageOffTo: '11111NH0010005',
+          county: '33001',
+          zipCode: undefined,
+          reason: 2,
+        },
+        {
+          from: '11111NH0010001',
+          to: undefined,
+          ageOffTo: undefined,
+          county: '33003',
+          zipCode: '03813',
+          reason: 4,
+        },
       ],
     },
   ]);
