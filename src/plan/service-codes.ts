@@ -69,7 +69,7 @@ const codes: Readonly<Record<string, string>> = {
 const maxLength = 64;
 
 /** Returns the code of a service, which is the same in every plan. */
-function toServiceCode(name: string): string {
+export function toServiceCode(name: string): string {
   return codes[name] ?? spell(name.replaceAll(/\([^()]*\)/g, ''));
 }
 

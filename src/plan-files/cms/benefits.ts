@@ -1,9 +1,10 @@
 /** Reads rows of the Benefits and Cost Sharing file. */
 import type { Price } from '../../plan/cost-sharing.ts';
 import { type BenefitDraft, present } from '../../plan/make.ts';
-import { assignCodes } from '../../plan/service-codes.ts';
+import { assignCodes, toServiceCode } from '../../plan/service-codes.ts';
 import { type Limit, readCovered, readLimit, readText, readYesNo, saysNothing } from '../sheets/cells.ts';
-import type { Parse, Row, UnreadableCell } from '../sheets/row.ts';
+import type { Parse, Row, TableRow, UnreadableCell } from '../sheets/row.ts';
+import type { CmsColumns } from './columns.ts';
 import { readName } from './values.ts';
 
 /** Returns the columns with the price of a benefit in a network tier. */
@@ -35,14 +36,25 @@ const benefitColumns = [
 /** The files of a year have 1.5 million benefits, most of them many times. Plans share those that are the same. */
 export class Benefits {
   readonly #known = new Map<string, BenefitDraft>();
+  readonly #columns: readonly { readonly name: string; readonly at: number }[];
+
+  constructor(columns: CmsColumns) {
+    this.#columns = benefitColumns
+      .map((name) => ({ name, at: columns.get(name) }))
+      .filter(({ at }) => at >= 0);
+  }
 
   /**
    * Returns undefined if the row does not say whether the plan covers the benefit.
    *
    * @param unreadable the list to which the row adds its unreadable cells
    */
-  read(row: Row, unreadable: readonly UnreadableCell[]): BenefitDraft | undefined {
-    const key = benefitColumns.map((column) => row.text(column)).join('\0');
+  read(row: Row, { cells }: TableRow, unreadable: readonly UnreadableCell[]): BenefitDraft | undefined {
+    // Only `row` reports a cell with a fault.
+    const texts = this.#columns.map(({ name, at }) =>
+      typeof cells[at] === 'string' ? cells[at] : row.text(name),
+    );
+    const key = texts.join('\0');
     const known = this.#known.get(key);
     if (known !== undefined) return known;
     const benefit = readBenefit(row);
@@ -66,6 +78,7 @@ function readBenefit(row: Row): BenefitDraft | undefined {
       exclusions: readNote('Exclusions'),
       notes: readNote('Explanation'),
     }),
+    code: toServiceCode(name),
   };
 }
 

@@ -71,9 +71,9 @@ async function* addBenefits(file: CmsFile, states: States, plans: OpenPlans, gap
       cell: { file: name, sheet, row: file.header.row, column: priceColumns, value: '', problem },
     };
   }
-  const benefits = new Benefits();
+  const benefits = new Benefits(file.columns);
   const hasYears = file.columns.has('BusinessYear');
-  yield* visitRows(file, states, (row, _, cells) => {
+  yield* visitRows(file, states, (row, source, cells) => {
     const id = row.require('PlanId', readName);
     const year = hasYears ? row.require('BusinessYear', readYear) : undefined;
     if (id === undefined || (hasYears && year === undefined)) return;
@@ -82,7 +82,7 @@ async function* addBenefits(file: CmsFile, states: States, plans: OpenPlans, gap
       gaps.add(`Benefits in ${file.table.file} whose plan is not in the Plan Attributes file`, id);
       return;
     }
-    const benefit = benefits.read(row, cells);
+    const benefit = benefits.read(row, source, cells);
     if (benefit !== undefined) {
       const other = plan.benefits.find(({ name }) => name === benefit.name);
       if (other === undefined) plan.benefits.push(benefit);

@@ -91,6 +91,9 @@ const tierColumns: Readonly<Record<FamilyTier, string>> = {
 export async function* readRates(file: CmsFile, states: States): Reader<PlanRates> {
   const plans = new Map<string, RateGroup[]>();
   const keyColumns = ['BusinessYear', 'PlanId', 'RatingAreaId', 'RateEffectiveDate', 'RateExpirationDate'];
+  // Millions of rows have the same few ages.
+  const knownAges = new Map<string, Ages | undefined>();
+  const readKnownAges = (text: string) => getOrAdd(knownAges, text, () => readAges(text));
   let last: { readonly texts: readonly string[]; readonly group: RateGroup } | undefined;
   yield* visitRows(file, states, (row, { place }) => {
     // The ages of a group usually follow each other, and reading its days again for each would take most of the time.
@@ -98,7 +101,7 @@ export async function* readRates(file: CmsFile, states: States): Reader<PlanRate
       const group = openGroup(plans, row);
       last = group && { group, texts: keyColumns.map((column) => row.text(column)) };
     }
-    if (last !== undefined) addRates(last.group, row, place.row);
+    if (last !== undefined) addRates(last.group, row, place.row, readKnownAges);
   });
   const banded = [...plans.values()].flat().filter(hasWideBands);
   for (const group of banded) fillBands(group);
@@ -150,7 +153,7 @@ function openGroup(plans: Map<string, RateGroup[]>, row: Row): RateGroup | undef
   return undefined;
 }
 
-function addRates(group: RateGroup, row: Row, number: number): void {
+function addRates(group: RateGroup, row: Row, number: number, parseAges: typeof readAges): void {
   // State-based exchanges leave the age of family tiers blank.
   if (/^family option$/i.test(row.text('Age')) || (row.isBlank('Age') && !row.isBlank(tierColumns.couple))) {
     group.byTier ??= new RateList(familyTiers.length);
@@ -159,7 +162,7 @@ function addRates(group: RateGroup, row: Row, number: number): void {
     return;
   }
   group.byAge ??= new RateList(ageBands.length);
-  const ages = row.require('Age', readAges);
+  const ages = row.require('Age', parseAges);
   if (ages === undefined) {
     group.hasUnreadableAge = true;
     return;
@@ -168,7 +171,7 @@ function addRates(group: RateGroup, row: Row, number: number): void {
     group.endsAt64 = true;
     return;
   }
-  const positions = toPositions(ages);
+  const { positions } = ages;
   group.byAge.read(row, number, 'IndividualRate', readAgeRate, positions);
   if (/^tobacco user/i.test(row.text('Tobacco'))) group.ratesTobacco = true;
   if (row.isBlank('IndividualTobaccoRate')) return;
@@ -178,7 +181,8 @@ function addRates(group: RateGroup, row: Row, number: number): void {
 
 interface Ages {
   readonly from: number;
-  readonly to: number;
+  /** In `ageBands`. */
+  readonly positions: readonly number[];
 }
 
 /** Reads `40`, `0-14`, `64 and over` or `64+`. */
@@ -187,10 +191,10 @@ function readAges(text: string): Ages | undefined {
   const from = readWhole(first);
   if (from === undefined || from > 65) return undefined;
   const to = orOlder === undefined ? Number(last ?? from) : 65;
-  return to < from ? undefined : { from, to };
+  return to < from ? undefined : { from, positions: toPositions(from, to) };
 }
 
-function toPositions({ from, to }: Ages): number[] {
+function toPositions(from: number, to: number): number[] {
   const toPosition = (age: number) => ageBands.findLastIndex((band) => band <= age);
   const positions: number[] = [];
   for (let at = toPosition(from), last = toPosition(to); at <= last; at++) positions.push(at);
@@ -201,7 +205,8 @@ function toPositions({ from, to }: Ages): number[] {
 function readRate(text: string, notation: Notation, highest: number): number | undefined {
   // Some rates are not rounded. `412.125` cannot be thousands of dollars, unless it is a placeholder.
   const isUnrounded = /^\d{2,3}\.\d{3}$/.test(text) && !/^[9.]+$/.test(text);
-  const rate = isUnrounded ? Number(text) : readAmount(text, notation);
+  // Nearly all rates are dollars and cents, which every notation reads alike.
+  const rate = isUnrounded || /^\d+\.\d\d$/.test(text) ? Number(text) : readAmount(text, notation);
   if (rate === undefined) return undefined;
   if (rate <= 0.01 || (rate >= 9_999 && /^9+$/.test(String(Math.floor(rate))))) return notSold;
   return rate > highest ? undefined : rate;
