@@ -1,11 +1,11 @@
 import { CliError } from '../../local/cli-error.ts';
-import { canonical } from '../../src/json/canonical.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { StoredPlans } from '../../src/plan-files/decide.ts';
 import type { StoredPlan } from '../../src/plan-files/layout.ts';
 import { Revisions } from '../../src/plan-files/revisions.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import { type Api, get, readExport } from './api.ts';
+import { toCanonicalText } from './plan-text.ts';
 
 type Schemas = components['schemas'];
 
@@ -109,7 +109,7 @@ export class ExportedPlans implements StoredPlans {
 
 const openingBrace = 0x7b;
 
-const hash = (plan: Plan): number | bigint => Bun.hash(canonical(plan));
+const hash = (plan: Plan): number | bigint => Bun.hash(toCanonicalText(plan));
 
 /** Returns what plans have in common that are published together; undefined for a plan without a year. */
 function toSeries({ _org, planYear, state, issuer, attributes }: Plan): string | undefined {

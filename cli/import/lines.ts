@@ -5,6 +5,7 @@ import { CliError } from '../../local/cli-error.ts';
 import type { Line } from '../../src/json/lines.ts';
 import { type Decision, isWritten } from '../../src/plan-files/decide.ts';
 import { writeWhole } from '../write-whole.ts';
+import { toText } from './plan-text.ts';
 import { endLine, type ImportLine, maxLineBytes } from './sender.ts';
 
 /**
@@ -30,8 +31,8 @@ export async function* toLines(
       await setImmediate();
       continue;
     }
-    const value = revision === undefined ? plan : { revision, plan };
-    yield { number: end, bytes: Buffer.from(JSON.stringify(value)), end };
+    const text = revision === undefined ? toText(plan) : `{"revision":${revision},"plan":${toText(plan)}}`;
+    yield { number: end, bytes: Buffer.from(text), end };
   }
 }
 

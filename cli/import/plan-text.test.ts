@@ -1,0 +1,15 @@
+import { expect, test } from 'bun:test';
+import { canonical } from '../../src/json/canonical.ts';
+import { planNumber } from '../../test/support/plans.ts';
+import { toCanonicalText, toText } from './plan-text.ts';
+
+const shared = { ratingArea: 1, prices: { 21: 400.5, 0: 300 }, counties: ['48201'] };
+
+test.each([[undefined], [[]], [[shared]], [[{ ...shared, ratingArea: 2 }, shared]]])(
+  'writes a plan with the premiums %j like the usual functions',
+  (premiums) => {
+    const plan = { premiums, ...planNumber('1'), planName: 'A "premiums":[] é' };
+    expect(toText(plan)).toBe(JSON.stringify(plan));
+    expect(toCanonicalText(plan)).toBe(canonical(plan));
+  },
+);

@@ -1,0 +1,36 @@
+/**
+ * Writes plans as JSON, with the rates that variants share converted once. Rates have numbers as keys, for which
+ * `JSON.stringify` leaves its fast path, for the whole plan.
+ */
+import { canonical } from '../../src/json/canonical.ts';
+import type { Plan, Premium } from '../../src/plan/types.ts';
+
+function makeWriter(write: (value: unknown) => string) {
+  const texts = new WeakMap<Premium, string>();
+  const writePremium = (premium: Premium): string => {
+    const text = texts.get(premium) ?? write(premium);
+    texts.set(premium, text);
+    return text;
+  };
+  return (properties: readonly (readonly [string, unknown])[], premiums: readonly Premium[] = []): string => {
+    const parts = properties
+      .filter(([, value]) => value !== undefined)
+      .map(
+        ([name, value]) =>
+          `"${name}":${name === 'premiums' ? `[${premiums.map(writePremium)}]` : write(value)}`,
+      );
+    return `{${parts}}`;
+  };
+}
+
+const writePlain = makeWriter(JSON.stringify);
+const writeCanonical = makeWriter(canonical);
+
+/** Returns the same as `JSON.stringify`. */
+export const toText = (plan: Plan): string => writePlain(Object.entries(plan), plan.premiums);
+
+/** Returns the same as `canonical`. */
+export function toCanonicalText(plan: Plan): string {
+  const properties = Object.entries(plan).sort(([a], [b]) => (a < b ? -1 : 1));
+  return writeCanonical(properties, plan.premiums);
+}
