@@ -19,6 +19,10 @@ test('sends plans of an organisation with more than 1 000 pending ones to the bu
   expect([group([1], 1_000), group([1], 1_001)]).toEqual([[['quick', [1]]], [['bulk', [1]]]]);
 });
 
+test('counts fewer pending plans as a backlog if they are larger', () => {
+  expect([group([32_768], 64), group([32_768], 65)]).toEqual([[['quick', [32_768]]], [['bulk', [32_768]]]]);
+});
+
 test('limits a batch to 100 changes', () => {
   expect(group(Array(250).fill(0)).map(([, sizes]) => sizes.length)).toEqual([100, 100, 50]);
 });

@@ -45,6 +45,8 @@ const retireAfterMs = 3_600_000;
 const maxBackoffMs = 2_000;
 /** Maximum number of pending plans with which an organisation may use the quick lane. */
 const maxQuickPending = 1_000;
+/** The same limit in bytes, assuming that they are as large as the announced plan. That is about a second of indexing. */
+const maxQuickPendingBytes = 2_097_152;
 /** Maximum total size of the bodies of the plans in one message. A larger plan gets a message of its own. */
 const maxBatchBytes = 1_048_576;
 
@@ -154,8 +156,11 @@ async function announceAll(
  * @param backlogs organisation → number of pending plans
  */
 export function groupBatches(changes: readonly Change[], backlogs: ReadonlyMap<string, number>): Batch[] {
-  const toLane = ({ org, size }: Change) =>
-    size > maxQuickBytes || (backlogs.get(org) ?? 0) > maxQuickPending ? 'bulk' : 'quick';
+  const toLane = ({ org, size }: Change): Lane => {
+    const pending = backlogs.get(org) ?? 0;
+    const hasBacklog = pending > maxQuickPending || pending * size > maxQuickPendingBytes;
+    return size > maxQuickBytes || hasBacklog ? 'bulk' : 'quick';
+  };
   return [...Map.groupBy(changes, toLane)].flatMap(([lane, ofLane]) =>
     split(ofLane).map((batch) => ({ lane, changes: batch })),
   );
