@@ -26,10 +26,11 @@ export async function compareBuckets(
   index: string,
 ): Promise<Buckets | undefined> {
   const before = await failpoint('antiEntropy.sums', () => readSums(store, maxPending));
+  if (before === undefined) return undefined;
   await failpoint('antiEntropy.refresh', () => refresh(search, index));
   const seen = await failpoint('antiEntropy.aggregate', () => sumBuckets(search, index));
   const after = await failpoint('antiEntropy.sums', () => readSums(store, maxPending));
-  if (before === undefined || after === undefined || before.live !== after.live) return undefined;
+  if (after === undefined || before.live !== after.live) return undefined;
   const changing = new Set(before.moving);
   const differing: number[] = [];
   for (const bucket of new Set([...before.byBucket.keys(), ...seen.keys()])) {
