@@ -88,6 +88,10 @@ function rolePart(
       BUN_JSC_forceRAMSize: '134217728',
       // All processes of an instance have the same version.
       OUTDATED_INDEX: 'rebuild',
+      // Replicas on the same machine protect against little.
+      ...(!endpoints.external.has('elasticsearch') && {
+        DROP_REPLICAS_AT: process.env['DROP_REPLICAS_AT'] ?? '1000',
+      }),
       LOG_LEVEL: process.env['LOG_LEVEL'] ?? 'info',
       NODE_ENV: process.env['NODE_ENV'] ?? 'production',
       ...readRoleVariables(name, process.env),

@@ -122,6 +122,12 @@ export const indexSettings = {
     1,
     'Shards per search index; run `rebuild` to apply a change. One uses the least CPU, and more help only very large indices',
   ),
+  dropReplicasAt: setting(
+    'DROP_REPLICAS_AT',
+    integer(0, 1_000_000_000),
+    0,
+    'Number of pending plans at which the search index drops its replicas until the backlog ends; 0 means never. If a node is lost meanwhile, searches and quotes fail until it returns or, after 30 seconds, a new index starts filling from Redis',
+  ),
   antiEntropyMs: setting(
     'ANTI_ENTROPY_MS',
     integer(100, 3_600_000),

@@ -1,5 +1,6 @@
 import { errors, type estypes } from '@elastic/elasticsearch';
 import type { Search } from './client.ts';
+import { defaultCopies, noReplicas } from './copies.ts';
 
 /** An index with a name of this store, or another one that has the alias. */
 export interface Index {
@@ -11,9 +12,9 @@ export interface Index {
   /** Milliseconds since 1970, by the clock of the node that created it. */
   readonly createdMs: number;
   readonly hasAlias: boolean;
-  /** Number of copies besides the first. */
+  /** Its number of replicas; while it is being filled, the number that it gets afterward. */
   readonly copies: number;
-  /** Whether it was created without copies, to be filled faster. */
+  /** Whether it may lack its replicas, to be filled faster: it is new, or there is a backlog. */
   readonly isFilling: boolean;
   /** The id of the store to which it belongs, if it has one. */
   readonly store: string | undefined;
@@ -24,13 +25,15 @@ export interface Index {
 /** Indices by name. */
 export type Indices = ReadonlyMap<string, Index>;
 
+const listedSettings = ['uuid', 'creation_date', 'number_of_replicas', 'auto_expand_replicas'];
+
 /** Lists the indices of this store, including hidden ones, and those that have the alias. */
 export async function listIndices(search: Search): Promise<Indices> {
   const { names } = search;
   const found = await search.indices.get({
     index: [`${names.plans}-*`, names.history, names.plans],
     filter_path: [
-      ...['uuid', 'creation_date', 'number_of_replicas'].map((name) => `*.settings.index.${name}`),
+      ...listedSettings.map((name) => `*.settings.index.${name}`),
       '*.mappings._meta',
       '*.mappings.dynamic',
       '*.aliases',
@@ -43,14 +46,15 @@ export async function listIndices(search: Search): Promise<Indices> {
   for (const [name, { settings, mappings, aliases = {} }] of Object.entries(found)) {
     const hasAlias = Object.hasOwn(aliases, names.plans);
     if (!hasAlias && name !== names.history && !names.isGeneration(name)) continue;
-    const { store, format, isFilling } = mappings?._meta ?? {};
+    const { store, format, isFilling: isLabeled, copies = defaultCopies } = mappings?._meta ?? {};
+    const isFilling = isLabeled === true || settings?.index?.auto_expand_replicas === noReplicas;
     indices.set(name, {
       // Every index that a process has created is strict, also in earlier versions.
       uuid: mappings?.dynamic === 'strict' ? settings?.index?.uuid : undefined,
       createdMs: Number(settings?.index?.creation_date),
       hasAlias,
-      copies: Number(settings?.index?.number_of_replicas),
-      isFilling: isFilling === true,
+      copies: Number(isFilling ? copies : settings?.index?.number_of_replicas),
+      isFilling,
       store: typeof store === 'string' ? store : undefined,
       format: typeof format === 'number' ? format : undefined,
     });

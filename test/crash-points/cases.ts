@@ -143,13 +143,19 @@ function toCase(flow: string, step: string, provocation: Provocation): Case {
 const provoked = Object.entries(flows).flatMap(([flow, steps]) =>
   Object.entries(steps).map(([step, provocation]) => toCase(flow, step, provocation)),
 );
-/** Steps of upgrades and backups, which `test/upgrade` and `test/operations` interrupt. */
-const elsewhere = ['identity.upgrade', 'rebuild.request', 'backup.complete', 'restore.finish'];
+/** Steps that `test/upgrade`, `test/operations` and `test/engine-faults` interrupt. */
+const elsewhere = [
+  'identity.upgrade',
+  'rebuild.request',
+  'backup.complete',
+  'restore.finish',
+  'indices.dropCopies',
+];
 const others = [...new Set(source.steps.map(({ name }) => name))].filter(
   (name) => !elsewhere.includes(name) && !provoked.some(({ step }) => step === name),
 );
 
-/** All steps of the source, except those of upgrades and backups. */
+/** All steps of the source, except those that other tests interrupt. */
 export const cases: readonly Case[] = [
   ...others.toSorted().map((step) => toCase('writes', step, {})),
   ...provoked,

@@ -1,7 +1,7 @@
 import type { Config } from '../../config.ts';
 import { dropGeneration, moveAlias } from '../../es/alias.ts';
 import type { Search } from '../../es/client.ts';
-import { addCopies, defaultCopies, isLost } from '../../es/copies.ts';
+import { addCopies, dropCopies, isLost } from '../../es/copies.ts';
 import { ensureGeneration, unhide } from '../../es/generation.ts';
 import { forbidAutomaticIndices, type Indices, listAliased, listIndices } from '../../es/indices.ts';
 import { checkEveryMs } from '../../lib/delay.ts';
@@ -32,7 +32,7 @@ const maxFillingMs = 3_600_000;
 /** Maximum number of consecutive steps in one round. */
 const maxSteps = 8;
 
-type ReconcilerDeps = IndexDeps & Pick<Config, 'indexShards' | 'sweepEveryMs'>;
+type ReconcilerDeps = IndexDeps & Pick<Config, 'dropReplicasAt' | 'indexShards' | 'sweepEveryMs'>;
 
 /** Runs until the signal is aborted. */
 export function runIndexReconciler(deps: ReconcilerDeps & Holder, signal: AbortSignal): Promise<void> {
@@ -77,22 +77,31 @@ async function reconcileOnce(deps: ReconcilerDeps): Promise<boolean> {
   if (other !== undefined) return followAlias(deps, known.live, other);
   if (isFresh()) await repairAlias(deps, known, listAliased(indices));
   await dropLeftovers(deps, indices);
-  return completeLive(deps, known, indices);
+  return reconcileCopies(deps, known, indices);
 }
 
 /**
- * Gives a live index its copies once it has been filled, or after an hour if there are always writes. If a node with a
- * part of it is lost before, it is replaced, like a removed one. Returns whether it was.
+ * Gives a live index its replicas once it has been filled, or when it is an hour old if there are always writes. With
+ * `dropReplicasAt`, it has none during a backlog. If a node with a part of it is lost while it has none, it is replaced,
+ * like a removed one. Returns whether it was.
  */
-async function completeLive(deps: IndexDeps, known: Known, indices: Indices): Promise<boolean> {
-  const { search } = deps;
-  const { live = '', isComplete } = known;
-  const { isFilling, createdMs = 0 } = indices.get(live) ?? {};
-  if (!isFilling) return false;
-  if (await failpoint('indices.health', () => isLost(search, live)))
+async function reconcileCopies(deps: ReconcilerDeps, known: Known, indices: Indices): Promise<boolean> {
+  const { search, logger, dropReplicasAt } = deps;
+  const { live = '', isComplete, pending } = known;
+  const index = indices.get(live);
+  if (index === undefined) return false;
+  const { isFilling, copies, createdMs } = index;
+  if (isFilling && (await failpoint('indices.health', () => isLost(search, live))))
     return restoreLive(deps, known, undefined);
-  if (isComplete || Date.now() - createdMs > maxFillingMs)
-    await failpoint('indices.copy', () => addCopies(search, live, defaultCopies));
+  // A backlog ends far below where it begins, because new replicas are a copy of the whole index.
+  const minBacklog = isFilling ? dropReplicasAt / 10 : dropReplicasAt;
+  if (dropReplicasAt > 0 && pending >= minBacklog) {
+    if (await failpoint('indices.dropCopies', () => dropCopies(search, live)))
+      logger.info({ live, pending }, 'index replicas dropped until the backlog ends');
+  } else if (isFilling && (isComplete || Date.now() - createdMs > maxFillingMs)) {
+    if (await failpoint('indices.copy', () => addCopies(search, live, copies)))
+      logger.info({ live, copies }, 'index replicas added');
+  }
   return false;
 }
 

@@ -58,8 +58,7 @@ export async function runSteps(deps: RunStepsDeps, rebuild: Rebuild, signal: Abo
   if (left > 0) return;
   if (!rebuild.closed) {
     if (next.isFilling) {
-      const { copies = 0, isFilling = true } = indices.get(live) ?? {};
-      const wanted = isFilling ? defaultCopies : copies;
+      const wanted = indices.get(live)?.copies ?? defaultCopies;
       const isCopied = await failpoint('rebuild.copy', () =>
         addCopies(deps.search, rebuild.generation, wanted),
       );

@@ -14,7 +14,7 @@ function api.index_state()
   local lost = redis.call('SMEMBERS', LOST)
   return cjson.encode({ store = state[6] or nil, live = state[1] or nil, next = state[5] or nil,
     liveUuid = state[2] or nil, lost = #lost > 0 and lost or nil, historyUuid = state[3] or nil,
-    restores = state[4] ~= false,
+    restores = state[4] ~= false, pending = pending_count(),
     isComplete = redis.call('EXISTS', PLANS) == 1 and pending_count() == 0 and backfill_count() == 0 })
 end
 

@@ -20,6 +20,8 @@ export interface Known {
   readonly historyUuid?: string;
   /** Whether all of the stream must be written to history again. */
   readonly restores: boolean;
+  /** The number of plans that are not searchable yet. */
+  readonly pending: number;
   /** Whether there are plans, and all are searchable. */
   readonly isComplete: boolean;
 }
