@@ -1,10 +1,11 @@
 import type { Bench } from './bench.ts';
+import { countryBench } from './country.ts';
 import { dayBench } from './day.ts';
 import { failoverBench } from './failover.ts';
 import { federalBench } from './federal.ts';
 import { fetchBench } from './fetch.ts';
 import { functionsBench } from './functions.ts';
-import { importBenches } from './imports.ts';
+import { growthBench } from './imports.ts';
 import { quotesBench } from './quotes.ts';
 import { requestBenches } from './requests.ts';
 import { searchBench } from './search.ts';
@@ -18,7 +19,8 @@ export const benches: readonly Bench[] = [
   dayBench,
   federalBench,
   quotesBench,
-  ...importBenches,
+  countryBench,
+  growthBench,
   fetchBench,
 ];
 

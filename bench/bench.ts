@@ -1,4 +1,7 @@
-/** What a benchmark gets: an instance without data, started only for it. */
+import type { Environment } from '../local/instance.ts';
+import type { TokenRequest } from '../local/token.ts';
+
+/** What a benchmark gets: a new instance, started only for it. */
 export interface Place {
   readonly apiUrl: string;
   readonly redisUrl: string;
@@ -8,6 +11,10 @@ export interface Place {
   readonly token: string;
   /** Addresses of the instance, as environment variables of Planbase's processes. */
   readonly env: Readonly<Record<string, string>>;
+  /** The environment in which `./dev` works on the instance. */
+  readonly devEnv: Environment;
+  /** Gets a token of the instance's issuer. */
+  fetchToken(request: TokenRequest): Promise<string>;
   readonly logFolder: string;
   /** All processes of the instance except the issuer; Planbase's own come first. */
   readonly processes: readonly NamedProcess[];
@@ -29,6 +36,8 @@ export interface Bench {
   readonly about: string;
   /** The parts of `./dev up` that it needs. Default: all. */
   readonly parts?: readonly string[];
+  /** Whether the command `./dev up` starts the instance, with its example plans. Otherwise it is empty. */
+  readonly usesDevUp?: true;
   /** Whether Redis has replicas. */
   readonly hasReplicas?: true;
   /** Returns the report. */

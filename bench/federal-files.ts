@@ -54,6 +54,15 @@ const prices = [
 
 const pick = <Value>(values: readonly Value[], at: number): Value => values[at % values.length] as Value;
 
+/** Returns the monthly rate in dollars that the files state for an age from 14 to 64. */
+export function toRate({ number, isDental }: StandardPlan, area: number, age: number): string {
+  const base = (350 + ((number * 7 + area * 13) % 300)) / (isDental ? 20 : 1);
+  return (base * (0.765 + (age - 14) ** 2 / 1_100)).toFixed(2);
+}
+
+/** Returns the share of a medical plan's premium that is for essential health benefits. */
+export const toEhbShare = ({ number }: StandardPlan): number => pick([1, 0.9631, 0.9875], number);
+
 /** Returns the paths of the files of plans, benefits, rates, service areas and rating areas, in this order. */
 export async function writeFederalFiles(folder: string, plans: readonly StandardPlan[] = listPlans()) {
   const write = async (name: string, rows: Generator<string>) => {
@@ -93,7 +102,7 @@ function* planRows(plans: readonly StandardPlan[]): Generator<string> {
         ServiceAreaId: `${insurer.state.code}S00${isDental ? 2 : 1}`,
         PlanType: pick(types, number),
         MetalLevel: metalLevel,
-        EHBPercentTotalPremium: isDental ? '' : pick(['1', '0.9631', '0.9875'], number),
+        EHBPercentTotalPremium: isDental ? '' : toEhbShare(plan),
         EHBPediatricDentalApportionmentQuantity: isDental ? pick(['1', '0.6'], number) : '',
         PlanEffectiveDate: `1/1/${planYear}`,
         PlanExpirationDate: `12/31/${planYear}`,
@@ -144,14 +153,14 @@ function* benefitRows(plans: readonly StandardPlan[]): Generator<string> {
 
 function* rateRows(plans: readonly StandardPlan[]): Generator<string> {
   yield 'BusinessYear,StateCode,IssuerId,RateEffectiveDate,RateExpirationDate,PlanId,RatingAreaId,Tobacco,Age,IndividualRate,IndividualTobaccoRate\n';
-  for (const { number, id, insurer, isDental } of plans) {
+  for (const plan of plans) {
+    const { id, insurer } = plan;
     const start = `${planYear},${insurer.state.code},${insurer.id},${planYear}-01-01,${planYear}-12-31,${id}`;
     for (const area of insurer.areas) {
-      const base = (350 + ((number * 7 + area * 13) % 300)) / (isDental ? 20 : 1);
-      const rows = ages.map((age, index) => {
-        const rate = (base * (0.765 + (index * index) / 1_100)).toFixed(2);
-        return `${start},Rating Area ${area},No Preference,${age},${rate},\n`;
-      });
+      const rows = ages.map(
+        (age, index) =>
+          `${start},Rating Area ${area},No Preference,${age},${toRate(plan, area, 14 + index)},\n`,
+      );
       yield rows.join('');
     }
   }

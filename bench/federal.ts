@@ -6,7 +6,7 @@ import type { Bench, Place } from './bench.ts';
 import { writeFederalFiles } from './federal-files.ts';
 import { federal } from './federal-market.ts';
 import { quantile } from './harness/statistics.ts';
-import { type Fact, makeFolder, measureImport, toTable } from './imports.ts';
+import { type Fact, makeFolder, measureImport, toTable, untilCopied } from './imports.ts';
 import { openRedis, searchableAfterMs } from './plans.ts';
 
 const repetitions = 40;
@@ -48,13 +48,13 @@ const searches: readonly (readonly [string, object])[] = [
 /** Loads as many plans as the federal exchange has, and searches them. */
 export const federalBench: Bench = {
   name: 'plans',
-  about: `import of ${federal.plans} plans with ${federal.benefits} benefits each, as CMS publishes them, and searches`,
+  about: `searches, changes and a rebuild with ${federal.plans} plans of ${federal.benefits} benefits each`,
   async run(place) {
     const redis = openRedis(place);
-    const imported = await measureImport(place, redis, await writeFederalFiles(await makeFolder(place)));
+    await measureImport(place, redis, await writeFederalFiles(await makeFolder(place)));
+    await untilCopied(place);
     const used = /^used_memory:(\d+)/m.exec(await redis.info('memory'))?.[1];
     const facts: Fact[] = [
-      ...imported,
       ['data in Redis', Number(used) / 1_048_576, 'MiB'],
       ['search index, without copies', (await indexBytes(place)) / 1_048_576, 'MiB'],
       ...place.processes.map(({ name, pid }): Fact => [`${name}, memory`, residentMiB(pid), 'MiB']),

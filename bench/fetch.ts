@@ -9,6 +9,7 @@ import { type Fact, makeFolder, toTable, untilCopied } from './imports.ts';
 export const fetchBench: Bench = {
   name: 'fetch',
   about: 'fetch --state TX from zipped files of the federal size on a local server',
+  usesDevUp: true,
   async run(place) {
     await untilCopied(place);
     return toTable(await measureFetch(place, listPlans()));
@@ -27,15 +28,15 @@ export async function measureFetch(place: Place, plans: readonly StandardPlan[])
     },
   });
   const command = [join(import.meta.dir, '..', 'cli', 'main.ts'), 'fetch', String(federal.planYear)];
-  const files = ['--state', 'TX', '--base-url', server.url.href, '--folder', folder];
+  const files = ['--state', 'TX', '--base-url', server.url.href, '--folder', folder, '--wait'];
   const api = ['--url', place.apiUrl, '--token', place.token];
   const beganMs = performance.now();
   const child = Bun.spawn([process.execPath, ...command, ...files, ...api], { stderr: 'pipe' });
   place.started.defer(async () => child.kill());
   const stages = new Map([
     ['downloaded and checked', /^Reading /m],
-    ['stored, quotes are right', /^Quotes /m],
-    ['searchable (aim: 90)', /plans are searchable/],
+    ['stored, quotes are right', /^Quotes now include/m],
+    ['searchable (aim: 90)', /Search has caught up/],
   ]);
   const facts: Fact[] = [];
   for await (const text of child.stderr.pipeThrough(new TextDecoderStream())) {

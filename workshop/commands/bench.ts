@@ -5,9 +5,9 @@ import { toEndpoints } from '../../local/endpoints.ts';
 import { type Environment, type Instance, openInstance, replicasVariable } from '../../local/instance.ts';
 import { onInterrupt, unlessAborted } from '../../local/interrupt.ts';
 import { seconds } from '../../local/print.ts';
-import { fetchToken } from '../../local/token.ts';
+import { fetchToken, type TokenRequest } from '../../local/token.ts';
 import { defineCommand } from '../../src/commands/command.ts';
-import { withOwnInstance } from '../own-instance.ts';
+import { withDevUp, withOwnInstance } from '../own-instance.ts';
 
 export const bench = defineCommand(
   'bench',
@@ -50,7 +50,7 @@ export const bench = defineCommand(
     for (const each of benches.filter(({ name }) => chosen.size === 0 || chosen.has(name))) {
       const benchEnv = { ...env, [replicasVariable]: each.hasReplicas ? '1' : '' };
       const own = openInstance('test', benchEnv);
-      const report = await runOnEmptyInstance(each, own, benchEnv, { slices, turns }, signal);
+      const report = await runOnOwnInstance(each, own, benchEnv, { slices, turns }, signal);
       console.log(`\n── ${each.name}: ${each.about}\n${report}\n`);
     }
     console.log(`Done in ${seconds(performance.now() - begin)}.`);
@@ -66,8 +66,8 @@ function parseCount(option: string, text: string): number {
 }
 
 /** Starts the parts that the benchmark needs, with the roles as in production. Returns its report. */
-async function runOnEmptyInstance(
-  { parts, run }: Bench,
+async function runOnOwnInstance(
+  { parts, usesDevUp, run }: Bench,
   instance: Instance,
   env: Environment,
   choice: { readonly slices: number; readonly turns: number },
@@ -76,7 +76,8 @@ async function runOnEmptyInstance(
   const asInProduction = { ...env, NODE_ENV: 'production', LOG_LEVEL: 'info' };
   const options = { instance, env: asInProduction, parts, print: console.log, signal };
   let report = '';
-  await withOwnInstance(options, async (control) => {
+  const withInstance = usesDevUp ? withDevUp : withOwnInstance;
+  await withInstance(options, async (control) => {
     const { apiUrl, redisUrl, elasticsearchUrls } = toEndpoints(instance, env);
     const status = await control.status();
     const processes = ['role', 'engine'].flatMap((kind) =>
@@ -95,6 +96,8 @@ async function runOnEmptyInstance(
       elasticsearchUrl: elasticsearchUrls[0] ?? '',
       token: status.parts.some(({ name }) => name === 'issuer') ? await fetchToken(instance, env) : '',
       env: control.env,
+      devEnv: { ...env, PLANBASE_INSTANCE: instance.name },
+      fetchToken: (request: TokenRequest) => fetchToken(instance, env, request),
     };
     report = await unlessAborted(signal, run(place));
     return false;

@@ -1,0 +1,61 @@
+/** Checks quotes against the files of `federal-files.ts`. */
+import { type Api, call } from '../local/api.ts';
+import { toObjectId } from '../src/plan/id.ts';
+import type { Quote } from '../src/plan/types.ts';
+import { toEhbShare, toRate } from './federal-files.ts';
+import { federal, type StandardPlan } from './federal-market.ts';
+
+const maxRefusals = 60;
+const age = 40;
+/** At this income, a shopper gets a tax credit, and variant 01 of every plan. */
+const shopper = { planYear: federal.planYear, income: 45_000, people: [{ age }], limit: 200 };
+
+/** A county, and what the files say that the shopper can buy there. */
+export interface CountyMarket {
+  readonly county: string;
+  /** Monthly premiums by `objectId`. */
+  readonly premiums: Readonly<Record<string, number>>;
+  readonly benchmark: number;
+}
+
+/** Returns the counties of each rating area, which all have the same plans and premiums. */
+export function listAreas(plans: readonly StandardPlan[]): CountyMarket[][] {
+  const offered = plans.filter(({ isDental, metalLevel }) => !isDental && metalLevel !== 'Catastrophic');
+  return [...Map.groupBy(offered, ({ insurer }) => insurer.state)].flatMap(([state, inState]) =>
+    state.areas.flatMap((counties, index) => {
+      const area = index + 1;
+      const sold = inState.filter(({ insurer }) => insurer.areas.includes(area));
+      if (sold.length === 0) return [];
+      const toPremium = (plan: StandardPlan) => Number(toRate(plan, area, age));
+      const premiums = Object.fromEntries(
+        sold.map((plan) => [toObjectId('example.com', `${plan.id}-01`, federal.planYear), toPremium(plan)]),
+      );
+      const [, benchmark = 0] = sold
+        .filter(({ metalLevel }) => metalLevel === 'Silver')
+        .map((plan) => toPremium(plan) * toEhbShare(plan))
+        .sort((a, b) => a - b);
+      return [counties.map((county) => ({ county, premiums, benchmark }))];
+    }),
+  );
+}
+
+/**
+ * Asks for a quote, and returns how often the API said to retry. Throws unless the quote has exactly the county's plans,
+ * premiums and benchmark.
+ */
+export async function untilRight(api: Api, market: CountyMarket): Promise<number> {
+  const body = { ...shopper, county: market.county };
+  for (let refusals = 0; ; refusals++) {
+    const { status, text } = await call(api, 'POST', '/v1/quotes', { body });
+    if (status === 200 && isRight(JSON.parse(text), market)) return refusals;
+    if (status !== 503 || refusals === maxRefusals)
+      throw new Error(`The quote for county ${market.county} differs from the files: ${status} ${text}`);
+    await Bun.sleep(1_000);
+  }
+}
+
+function isRight({ items, subsidy }: Quote, { premiums, benchmark }: CountyMarket): boolean {
+  const quoted = Object.fromEntries(items.map(({ objectId, premium }) => [objectId, premium]));
+  // The API rounds to cents.
+  return Bun.deepEquals(quoted, premiums) && Math.abs((subsidy?.benchmark ?? 0) - benchmark) < 0.01;
+}
