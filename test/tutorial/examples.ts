@@ -1,0 +1,31 @@
+import { readEnd } from '../support/command.ts';
+
+/** A `sh` block of a page, and the `text` block right after it, in which `…` stands for any text. */
+export interface Example {
+  readonly commands: string;
+  readonly output: string;
+}
+
+export function readExamples(page: string): Example[] {
+  const blocks = page.matchAll(/^```sh\n(.*?)^```\n(?:```text\n(.*?)^```)?/gms);
+  return Array.from(blocks, ([, commands = '', output = '']) => ({ commands, output }));
+}
+
+const separator = '-- end of example --\n';
+
+/** Runs examples in one shell, up to the first command that fails. Returns what each has printed. */
+export async function runExamples(
+  examples: readonly Example[],
+  env: Readonly<Record<string, string | undefined>>,
+): Promise<{ readonly code: number; readonly outputs: readonly string[] }> {
+  const script = examples.map(({ commands }) => commands).join(`printf -- '${separator}'\n`);
+  const shell = Bun.spawn(['bash', '-euo', 'pipefail', '-c', `exec 2>&1\n${script}`], {
+    env,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
+  const { code, output } = await readEnd(shell);
+  return { code, outputs: output.split(separator) };
+}
+
+export const toPattern = ({ output }: Example): RegExp =>
+  new RegExp(`^${output.split('…').map(RegExp.escape).join('.*')}$`, 's');

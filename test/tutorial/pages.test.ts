@@ -1,0 +1,113 @@
+/** Follows the pages that a newcomer reads first, on an instance that `./dev up` starts for this file alone. */
+import { expect, test } from 'bun:test';
+import { readdirSync } from 'node:fs';
+import { JSONC } from 'bun';
+import { call } from '../../local/api.ts';
+import { tryConnect } from '../../local/control.ts';
+import { nodeCountVariable, openInstance } from '../../local/instance.ts';
+import { InstanceInUseError } from '../../local/start.ts';
+import { stopInstance } from '../../local/stop.ts';
+import { fetchToken } from '../../local/token.ts';
+import { toMoney } from '../../src/plan/cost-sharing.ts';
+import seedQueries from '../fixtures/seed-queries.json' with { type: 'json' };
+import { atEnd, makeFolder } from '../support/at-end.ts';
+import { type Example, readExamples, runExamples, toPattern } from './examples.ts';
+
+const env = { ...process.env, PLANBASE_INSTANCE: 'test', [nodeCountVariable]: '1' };
+const instance = openInstance('test', env);
+const url = `http://127.0.0.1:${instance.ports.api}`;
+
+/** Not detached, so that the instance ends with this process, even if that is killed. */
+async function startPlanbase(): Promise<void> {
+  const running = await tryConnect(instance.name);
+  running?.close();
+  if (running !== undefined) throw new InstanceInUseError(instance);
+  const remove = () => stopInstance(instance, true, () => {});
+  await remove();
+  const up = Bun.spawn(['./dev', 'up', '--engines', 'packages'], { env, stdio: ['ignore', 'pipe', 'inherit'] });
+  atEnd(async () => {
+    up.kill('SIGINT');
+    await up.exited;
+    await remove();
+  });
+  const ready = Promise.withResolvers<void>();
+  let output = '';
+  const write = (text: string) => {
+    output += text;
+    if (output.includes('Ctrl-C')) ready.resolve();
+  };
+  // Reads to the end: `up` goes on to print the logs, and a full pipe would block it.
+  const ended = up.stdout.pipeThrough(new TextDecoderStream()).pipeTo(new WritableStream({ write }));
+  await Promise.race([ready.promise, ended]);
+  expect(output).toContain('Ctrl-C');
+}
+
+await startPlanbase();
+const api = { url, token: await fetchToken(instance, env) };
+
+const readPage = async (path: string) => (await Bun.file(path).text()).replaceAll('http://127.0.0.1:17480', url);
+const readme = await readPage('README.md');
+const plansPage = await readPage('docs/plans.md');
+
+async function expectShownOutput(examples: readonly Example[]): Promise<void> {
+  const folder = makeFolder();
+  const { code, outputs } = await runExamples(examples, { ...env, TMPDIR: folder });
+  for (const [index, example] of examples.entries())
+    expect(outputs[index], example.commands).toMatch(toPattern(example));
+  expect(code).toBe(0);
+  expect(readdirSync(folder)).toEqual([]);
+}
+
+/** Returns the last cell of each row of the table whose header begins with this cell. */
+function readLastColumn(page: string, header: string): string[] {
+  const table = page.split('\n\n').find((paragraph) => paragraph.startsWith(`| ${header} |`)) ?? '';
+  const rows = table.split('\n').slice(2);
+  return rows.map((row) => row.split('|').at(-2)?.trim() ?? '');
+}
+
+const annotated = JSONC.parse(/^```jsonc\n(.*?)^```/ms.exec(plansPage)?.[1] ?? '');
+const stored = JSON.parse((await call(api, 'GET', `/v1/plans/${annotated.objectId}`)).text);
+
+test('the README shows the answer to its quote', async () => {
+  const quotes = readExamples(readme).filter(({ commands }) => commands.includes('/v1/quotes'));
+  expect(quotes).toHaveLength(1);
+  await expectShownOutput(quotes);
+});
+
+test('the README shows the hits of the eight queries', () => {
+  expect(readLastColumn(readme, 'Finds').map(Number)).toEqual(seedQueries.map(({ hits }) => hits));
+});
+
+test('the annotated plan is valid, and a part of an example plan', async () => {
+  expect(await call(api, 'POST', '/v1/plans?isDryRun=true', { body: annotated })).toMatchObject({ status: 200 });
+  const codes = annotated.benefits.map(({ code }) => code);
+  const benefits = codes.map((code) => stored.benefits.find((benefit) => benefit.code === code));
+  expect({ ...stored, benefits }).toMatchObject(annotated);
+});
+
+test('the steps from ZIP code to tax credit have the figures of a quote', async () => {
+  const body = { zipCode: '77004', income: 38_000, people: [{ age: 34 }, { age: 8 }, { age: 5 }] };
+  const answer = await call(api, 'POST', '/v1/quotes', { body });
+  const { county, countyName, people, subsidy, items } = JSON.parse(answer.text);
+  const item = items.find(({ objectId }) => objectId === annotated.objectId);
+  const rates = stored.premiums.find(({ counties }) => counties.includes(county));
+  expect(people.map(({ isQuoted }) => isQuoted)).toEqual([true, false, false]);
+  expect(readLastColumn(plansPage, 'Step')).toEqual([
+    `${countyName} (${county})`,
+    `Rating area ${rates.ratingArea}`,
+    `${subsidy.povertyPercent}% of ${toMoney(subsidy.povertyLine)}`,
+    'Both children',
+    toMoney(item.premium),
+    `${subsidy.applicablePercentage}%, or ${toMoney(subsidy.monthlyContribution)} a month`,
+    toMoney(subsidy.benchmark),
+    toMoney(subsidy.credit),
+    toMoney(item.netPremium),
+    item.variantLabel,
+  ]);
+});
+
+test('each command of the tutorial prints what the page shows', async () => {
+  const examples = readExamples(await readPage('docs/tutorial.md'));
+  expect(examples.some(({ commands }) => commands.includes('./dev kill rabbitmq'))).toBe(true);
+  await expectShownOutput(examples);
+});
