@@ -104,6 +104,8 @@ export const suites: readonly Suite[] = [
   // As `cache`.
   onEngines('bulk-load', 240, { lane: 'background', long: true }),
   onEngines('fairness', 240, { lane: 'alone', long: true, turn: 1 }),
+  // It starts its own instance with `./dev up`, as a reader does.
+  tests('tutorial', 60, ['test/tutorial'], { tools: [engines], programs: ['curl', 'jq'], lane: 'alone' }),
   // It starts its own instance, whose roles reach the engines through proxies that can be cut.
   command('chaos', 300, ['bun', 'workshop/main.ts', 'chaos', '--minutes', '3', '--empty-redis'], {
     tools: [engines],

@@ -24,7 +24,10 @@ async function startPlanbase(): Promise<void> {
   if (running !== undefined) throw new InstanceInUseError(instance);
   const remove = () => stopInstance(instance, true, () => {});
   await remove();
-  const up = Bun.spawn(['./dev', 'up', '--engines', 'packages'], { env, stdio: ['ignore', 'pipe', 'inherit'] });
+  const up = Bun.spawn(['./dev', 'up', '--engines', 'packages'], {
+    env,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   atEnd(async () => {
     up.kill('SIGINT');
     await up.exited;
@@ -45,7 +48,8 @@ async function startPlanbase(): Promise<void> {
 await startPlanbase();
 const api = { url, token: await fetchToken(instance, env) };
 
-const readPage = async (path: string) => (await Bun.file(path).text()).replaceAll('http://127.0.0.1:17480', url);
+const readPage = async (path: string) =>
+  (await Bun.file(path).text()).replaceAll('http://127.0.0.1:17480', url);
 const readme = await readPage('README.md');
 const plansPage = await readPage('docs/plans.md');
 
@@ -79,7 +83,9 @@ test('the README shows the hits of the eight queries', () => {
 });
 
 test('the annotated plan is valid, and a part of an example plan', async () => {
-  expect(await call(api, 'POST', '/v1/plans?isDryRun=true', { body: annotated })).toMatchObject({ status: 200 });
+  expect(await call(api, 'POST', '/v1/plans?isDryRun=true', { body: annotated })).toMatchObject({
+    status: 200,
+  });
   const codes = annotated.benefits.map(({ code }) => code);
   const benefits = codes.map((code) => stored.benefits.find((benefit) => benefit.code === code));
   expect({ ...stored, benefits }).toMatchObject(annotated);
