@@ -70,7 +70,9 @@ function readLastColumn(page: string, header: string): string[] {
 }
 
 const annotated = JSONC.parse(/^```jsonc\n(.*?)^```/ms.exec(plansPage)?.[1] ?? '');
-const stored = JSON.parse((await call(api, 'GET', `/v1/plans/${annotated.objectId}`)).text);
+const readPlan = async (objectId: string) =>
+  JSON.parse((await call(api, 'GET', `/v1/plans/${objectId}`)).text);
+const stored = await readPlan(annotated.objectId);
 
 test('the README shows the answer to its quote', async () => {
   const quotes = readExamples(readme).filter(({ commands }) => commands.includes('/v1/quotes'));
@@ -88,7 +90,9 @@ test('the annotated plan is valid, and a part of an example plan', async () => {
   });
   const codes = annotated.benefits.map(({ code }) => code);
   const benefits = codes.map((code) => stored.benefits.find((benefit) => benefit.code === code));
-  expect({ ...stored, benefits }).toMatchObject(annotated);
+  const [{ counties }] = annotated.premiums;
+  expect(stored.premiums[0].counties).toEqual(expect.arrayContaining(counties));
+  expect({ ...stored, benefits, premiums: [{ ...stored.premiums[0], counties }] }).toMatchObject(annotated);
 });
 
 test('the steps from ZIP code to tax credit have the figures of a quote', async () => {
@@ -97,6 +101,8 @@ test('the steps from ZIP code to tax credit have the figures of a quote', async 
   const { county, countyName, people, subsidy, items } = JSON.parse(answer.text);
   const item = items.find(({ objectId }) => objectId === annotated.objectId);
   const rates = stored.premiums.find(({ counties }) => counties.includes(county));
+  const benchmark = await readPlan(subsidy.benchmarkPlan);
+  const benchmarkPremium = items.find(({ planName }) => planName === benchmark.planName).premium;
   expect(people.map(({ isQuoted }) => isQuoted)).toEqual([true, false, false]);
   expect(readLastColumn(plansPage, 'Step')).toEqual([
     `${countyName} (${county})`,
@@ -105,7 +111,7 @@ test('the steps from ZIP code to tax credit have the figures of a quote', async 
     'Both children',
     toMoney(item.premium),
     `${subsidy.applicablePercentage}%, or ${toMoney(subsidy.monthlyContribution)} a month`,
-    toMoney(subsidy.benchmark),
+    `${benchmark.planName}: ${toMoney(benchmarkPremium)} × ${benchmark.ehbShare} = ${toMoney(subsidy.benchmark)}`,
     toMoney(subsidy.credit),
     toMoney(item.netPremium),
     item.variantLabel,
