@@ -34,7 +34,8 @@ async function quote(more: object, as = headers) {
   return (await call('POST', '/v1/quotes', { body, headers: as })).json();
 }
 const renew = (more = {}, as = headers) => quote({ currentPlan: current.objectId, ...more }, as);
-const declare = (crosswalk: object[]) => call('PATCH', '/v1/markets/TX/2027', { headers, body: { crosswalk } });
+const declare = (crosswalk: object[]) =>
+  call('PATCH', '/v1/markets/TX/2027', { headers, body: { crosswalk } });
 
 test('follows the crosswalk of the year after the current plan, as soon as it is declared', async () => {
   expect((await renew()).renewal.status).toBe('not-stored');
