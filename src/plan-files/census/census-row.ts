@@ -1,25 +1,17 @@
 /** One row of a census. Only the cells that are asked for are read, so only they can be problems. */
-import { counties } from '../../places/counties.ts';
-import { toState } from '../../plan/states.ts';
-import type { GroupEmployee } from '../../plan/types.ts';
-import { readAmount, readCounty, readWhole, saysNothing } from '../sheets/cells.ts';
-import { squash } from '../sheets/header.ts';
+import { readDay, readWhole, readYesNo, saysNothing } from '../sheets/cells.ts';
 import { type Place, Row, type TableRow, textOf } from '../sheets/row.ts';
 import { describe } from '../sheets/unreadable.ts';
 import type { CensusTable } from './census-table.ts';
+import { readOfferCells } from './offer-cells.ts';
 import {
   type Coverage,
-  hasLeft,
-  hoursPerYear,
   type Relationship,
   readCoverage,
-  readLongZipCode,
-  readPay,
-  readPayUnit,
   readRelationship,
+  readStatus,
   readTobacco,
   readWaived,
-  saysWaived,
 } from './values.ts';
 
 export interface Member {
@@ -30,24 +22,21 @@ export interface Member {
 
 /** Beyond these, a date is more likely mistyped or in the wrong century. */
 const plausibleAges = { self: [14, 99], spouse: [14, 99], dependent: [0, 75] } as const;
-const maxHourlyPay = 500;
-const minYearlyPay = 1_000;
-/** A pay without a unit is yearly from here on: hardly a month's pay is so high. */
-const minUnlabeledYearlyPay = 15_000;
-/** A yearly salary that is taken for a paycheck comes out higher than this. */
-const maxConvertedPay = 400_000;
+
+/** Begins the columns of a file that has `Dependent DOB` or `Dependent name` next to the employee's. */
+const apart = 'dependent.';
 
 export class CensusRow {
   /** Each names its row and column. */
   readonly problems: string[] = [];
   readonly place: Place;
-  readonly #table: CensusTable;
+  readonly table: CensusTable;
   readonly #cells: TableRow['cells'];
   readonly #row: Row;
 
   constructor(table: CensusTable, row: TableRow) {
     this.place = row.place;
-    this.#table = table;
+    this.table = table;
     this.#cells = row.cells;
     this.#row = new Row([row], (cell) => {
       const value = cell.column === 'ssn' ? '' : cell.value;
@@ -64,28 +53,56 @@ export class CensusRow {
   }
 
   get name(): string {
-    return (
-      [this.#row.text('firstName'), this.#row.text('lastName')].join(' ').trim() || this.#row.text('name')
-    );
+    return this.#readName('');
   }
 
-  /** The column that links a family. */
+  /** The date of birth or the age, as written. */
+  get birth(): string {
+    return this.#row.text('birth') || this.#row.text('age');
+  }
+
+  #readName(prefix: string): string {
+    const parts = [this.#row.text(`${prefix}firstName`), this.#row.text(`${prefix}lastName`)];
+    return parts.join(' ').trim() || this.#row.text(`${prefix}name`);
+  }
+
+  /** The column that links a family. Where dependents have columns of their own, the name is the employee's. */
   get keyColumn(): string {
-    return this.#row.has('ssn') ? 'ssn' : 'id';
+    const names = this.table.hasDependentColumns ? ['lastName', 'name'] : [];
+    return ['ssn', 'id', ...names].find((column) => this.#row.has(column)) ?? 'id';
   }
 
   /** Empty if the row has none. A spreadsheet may have made a number of it in some rows. */
   get key(): string {
-    const text = this.#row.has('ssn') ? this.#row.text('ssn').replaceAll('-', '') : this.id;
+    const column = this.keyColumn;
+    if (column !== 'ssn' && column !== 'id') return this.name.toLowerCase();
+    const text = column === 'ssn' ? this.#row.text('ssn').replaceAll('-', '') : this.id;
     return text.toLowerCase().replace(/^0+(?=.)|\.0+$/g, '');
+  }
+
+  /** Returns the name and date of birth, which tell that someone is listed twice; undefined without either. */
+  identify(relationship: Relationship): string | undefined {
+    const isApart = relationship !== 'self' && this.table.hasDependentColumns;
+    const name = this.#readName(isApart ? apart : '');
+    const birth = this.#row.text(`${this.#toPrefix(relationship)}birth`);
+    return name === '' || birth === '' ? undefined : `${name} ${birth}`.toLowerCase();
   }
 
   /** Whether the row is a total or a remark below the table. */
   get isFooter(): boolean {
-    const texts = this.#cells.map(textOf).filter((text) => text !== '');
-    const isLabeled = /^(?:(?:grand|sub) ?)?(?:totals?|count|sum|average)\b/i.test(texts[0] ?? '');
-    const isRemark = texts.length === 1 && /\S+ \S+ \S+ \S|:/.test(texts[0] ?? '');
-    return isLabeled ? this.#row.isBlank('birth') && this.#row.isBlank('relationship') : isRemark;
+    const [first = '', ...others] = this.#cells.map(textOf).filter((text) => text !== '');
+    if (/^(?:(?:grand|sub) ?)?totals?\b/i.test(first))
+      return this.#isAbsent('birth') && this.#isAbsent('relationship');
+    return others.length === 0 && /:|^\W+$|^(?:\S+ ){5}|^[a-z]+ .*\d/i.test(first);
+  }
+
+  /** Whether the row describes the employee, and perhaps a dependent beside them. */
+  get repeatsEmployee(): boolean {
+    return this.#toPrefix('dependent') === apart && this.#hasPerson('', ['birth', 'age']);
+  }
+
+  get hasDependentBeside(): boolean {
+    return this.#hasPerson(apart);
   }
 
   /** `unstated` if the cell is blank, and undefined if it is unreadable. */
@@ -93,42 +110,65 @@ export class CensusRow {
     if (this.#row.isBlank('relationship')) return 'unstated';
     if (!/^s$/i.test(this.#row.text('relationship')))
       return this.#row.require('relationship', readRelationship);
-    if (this.#table.namesEmployees) return 'spouse';
-    return this.refuse('relationship', 'may be the subscriber or a spouse: write EE or SP');
+    if (this.table.namesEmployees || this.hasDependentBeside) return 'spouse';
+    return this.refuse('relationship', 'could be the subscriber or a spouse: write EE or SP');
   }
 
+  /** Whether the person is not offered coverage on the effective date. */
   get hasLeft(): boolean {
-    return hasLeft(this.#row.text('status'));
+    const end = this.#row.read('endDate', readDay);
+    if (end !== undefined && end < this.table.day) return true;
+    return this.#row.read('active', readYesNo) === false || this.#row.read('status', readStatus) === 'left';
   }
 
   readCoverage(): Coverage {
-    if (this.#row.read('waived', readWaived) || saysWaived(this.#row.text('status'))) return 'waived';
+    if (this.#row.read('waived', readWaived) || this.#row.read('status', readStatus) === 'waived')
+      return 'waived';
     return this.#row.read('coverage', readCoverage) ?? 'any';
   }
 
-  /** Reads the person whose row this is. In a dependent's row, `Dependent DOB` comes before `Employee DOB`. */
   readMember(relationship: Relationship, withTobacco: boolean): Member | undefined {
-    const isApart = relationship !== 'self' && this.#table.relatives.includes('dependent');
-    return this.#readPerson(isApart ? 'dependent.' : '', relationship, withTobacco);
+    return this.#readPerson(this.#toPrefix(relationship), relationship, withTobacco);
   }
 
-  /** Reads the dependents who have columns in this row. */
+  /** Reads the dependents who have columns such as `Spouse DOB` in this row. */
   readRelatives(): Member[] {
-    return this.#table.relatives.flatMap((person) => {
-      if (this.#isAbsent(`${person}.birth`) && this.#isAbsent(`${person}.age`)) return [];
-      const stated = this.#row.read(`${person}.relationship`, readRelationship);
-      const isSpouse = person.startsWith('spouse') || stated === 'spouse';
+    return this.table.relatives.flatMap((person) => {
+      if (!this.#hasPerson(`${person}.`)) return [];
+      const isSpouse =
+        person.startsWith('spouse') ||
+        /^s$/i.test(this.#row.text(`${person}.relationship`)) ||
+        this.#row.read(`${person}.relationship`, readRelationship) === 'spouse';
       return this.#readPerson(`${person}.`, isSpouse ? 'spouse' : 'dependent', true) ?? [];
     });
+  }
+
+  readOffer() {
+    return readOfferCells(this.#row, this.table.titles);
+  }
+
+  #toPrefix(relationship: Relationship): string {
+    return relationship !== 'self' && (this.#row.has(`${apart}birth`) || this.#row.has(`${apart}age`))
+      ? apart
+      : '';
   }
 
   #isAbsent(column: string): boolean {
     return this.#row.isBlank(column) || saysNothing(this.#row.text(column));
   }
 
+  #hasPerson(prefix: string, columns = ['birth', 'age', 'name', 'firstName']): boolean {
+    return columns.some((column) => !this.#isAbsent(prefix + column));
+  }
+
   #readPerson(prefix: string, relationship: Relationship, withTobacco: boolean): Member | undefined {
     const [birth, stated] = [`${prefix}birth`, `${prefix}age`];
-    const column = this.#row.has(stated) && (!this.#row.has(birth) || this.#isAbsent(birth)) ? stated : birth;
+    if (!this.#row.has(birth) && !this.#row.has(stated))
+      return this.refuse(
+        this.#row.has(`${prefix}name`) ? `${prefix}name` : `${prefix}firstName`,
+        'has no date of birth',
+      );
+    const column = this.#row.has(stated) && this.#isAbsent(birth) ? stated : birth;
     const age = column === stated ? this.#row.require(stated, readStatedAge) : this.#readAge(birth);
     const usesTobacco = withTobacco && this.#row.read(`${prefix}tobacco`, readTobacco);
     if (age === undefined) return undefined;
@@ -139,79 +179,12 @@ export class CensusRow {
   }
 
   #readAge(column: string): number | undefined {
-    if (!/^[\d.]+$/.test(this.#row.text(column)) || this.#table.readAge(this.#row.text(column)) !== undefined)
-      return this.#row.require(column, this.#table.readAge);
+    const text = this.#row.text(column);
+    if (!/^[\d.]+$/.test(text) || this.table.readAge(text) !== undefined)
+      return this.#row.require(column, this.table.readAge);
     return this.refuse(column, 'is not a full date, or may be two: write it as 1985-03-15');
-  }
-
-  /** Reads what an ICHRA needs to know about an employee. */
-  readOffer(): Omit<GroupEmployee, 'people'> {
-    const zipCode = this.#row.read('zipCode', readLongZipCode);
-    const county = this.#readCounty(zipCode !== undefined);
-    if ((zipCode ?? county) === undefined) this.refuse(this.#row.has('zipCode') ? 'zipCode' : 'county');
-    const income = this.#readIncome();
-    const allowance = this.#row.read('allowance', readAmount);
-    return {
-      ...(zipCode !== undefined && { zipCode }),
-      ...(county !== undefined && { county }),
-      ...(income !== undefined && { income: Math.round(income * 100) / 100 }),
-      ...(allowance !== undefined && { allowance }),
-    };
-  }
-
-  #readCounty(hasZipCode: boolean): string | undefined {
-    if (this.#isAbsent('county')) return undefined;
-    const text = this.#row.text('county');
-    if (/\d/.test(text)) return this.#row.read('county', readCounty);
-    const [name = '', state = this.#row.text('state')] = text.split(',');
-    const named = countiesByName.get(toCountyKey(name)) ?? [];
-    const [only, other] = named.filter((each) => state === '' || each.state === toState(state));
-    if (only !== undefined && other === undefined) return only.county;
-    return hasZipCode
-      ? undefined
-      : this.refuse('county', 'is not one known county: add the state or a ZIP code');
-  }
-
-  /** Payroll systems write 0 in the column that does not apply. */
-  #readIncome(): number | undefined {
-    const units = { income: 1, hourlyPay: hoursPerYear, yearlyPay: 1, monthlyPay: 12, pay: undefined };
-    // They also calculate an hourly rate for salaried employees, and a yearly pay for hourly ones.
-    const isHourly = readPayUnit(this.#row.text('payType')) === hoursPerYear;
-    const order = isHourly
-      ? (['income', 'hourlyPay', 'pay', 'yearlyPay', 'monthlyPay'] as const)
-      : (['income', 'yearlyPay', 'monthlyPay', 'pay', 'hourlyPay'] as const);
-    for (const column of order) {
-      const { kind, value } = this.#row.cell(column, readPay);
-      if (kind === 'unreadable') return undefined;
-      if (value === undefined || value.amount === 0) continue;
-      const { amount } = value;
-      const times = value.timesPerYear ?? units[column] ?? this.#findPayUnit(amount);
-      const max = times === hoursPerYear ? maxHourlyPay * times : times === 1 ? Infinity : maxConvertedPay;
-      if (times !== undefined && amount * times >= minYearlyPay && amount * times <= max)
-        return amount * times;
-      return this.refuse(
-        column,
-        'may be for an hour, a paycheck or a year: write it as 20/hour or 52000/year',
-      );
-    }
-    return undefined;
-  }
-
-  #findPayUnit(amount: number): number | undefined {
-    const stated = readPayUnit(this.#row.text('payType'));
-    if (stated !== undefined) return stated;
-    // A frequency says how often people are paid, which need not be what the amount is for.
-    if (amount >= minUnlabeledYearlyPay)
-      return readPayUnit(this.#row.text('payFrequency')) === 12 ? undefined : 1;
-    return amount < 100 ? hoursPerYear : readPayUnit(this.#row.text('payFrequency'));
   }
 }
 
-/** HR systems calculate ages such as 34.7. */
-const readStatedAge = (text: string): number | undefined => readWhole(text.replace(/[.,]\d+$/, ''));
-
-const toCountyKey = (name: string): string => squash(name.replace(/ (?:county|parish|borough)$/i, ''));
-
-const countiesByName = Map.groupBy(counties.values(), ({ name }) =>
-  toCountyKey(name.slice(0, -', TX'.length)),
-);
+/** HR systems calculate ages such as 34.7. `5,8` is two children. */
+const readStatedAge = (text: string): number | undefined => readWhole(text.replace(/\.\d+$/, ''));

@@ -11,7 +11,8 @@ const names = {
   relationship: /^rel(?:ation(?:ship)?)?(?:code|type|to(?:employee|ee|subscriber))?$/,
   birth: /^(?:dob|dateofbirth|birth(?:date|day|dt)|born)$/,
   age: /^(?:current)?age$/,
-  tobacco: /^(?:uses)?(?:tobacco|smoker|nicotine)(?:use|user|status)?(?:yn)?$/,
+  tobacco:
+    /^(?:use[sd])?(?:tobacco|smoker|nicotine)(?:use|user|status)?(?:yn|(?:in)?(?:the)?[lp]ast\d+months)?$/,
   zipCode: /^(?:zip(?:code)?[45]?|(?:zip)?postal(?:code)?|postcode|postalzipcode)$/,
   county: /^(?:county(?:name|code|fips(?:code)?)?|fips(?:county)?(?:code)?)$/,
   state: /^(?:state|st|statecode|stateprovince)$/,
@@ -30,6 +31,8 @@ const names = {
     /^(?:medical|health)?(?:coverage|tier|election|enrollment|enroll(?:ed|ing)?)(?:tier|type|level|status|code|election)?$/,
   waived: /^(?:medical)?(?:waive[dr]?|waiving|declined?)(?:coverage|medical)?(?:yn)?$/,
   status: /^(?:employment|eligibility)?status$/,
+  active: /^(?:is)?(?:active|eligible|benefits?eligible)(?:yn)?$/,
+  endDate: /^(?:(?:term|termination|separation)date|dateoftermination)$/,
 } as const;
 
 export type Column = keyof typeof names;
@@ -38,26 +41,45 @@ export type Column = keyof typeof names;
 const owner =
   /^(?:employee|ee|emp|subscriber|associate|worker|member|home|residence|residential|primary|mailing|address)+/;
 /** A dependent in the employee's own row, such as `Spouse DOB`, `Child 2 Age` or `Child DOB 2`. */
-const relative = /^(spouse|child|dependent|dep)(\d*)([a-z]+)(\d*)$/;
-const relativeColumns: readonly Column[] = ['birth', 'age', 'tobacco', 'relationship'];
+const relative = /^(spouse|child|dependent|dep)(?:number)?(\d*)([a-z]+)(\d*)$/;
+const relativeColumns: readonly Column[] = [
+  'birth',
+  'age',
+  'tobacco',
+  'relationship',
+  'name',
+  'firstName',
+  'lastName',
+];
 
 const findName = (text: string): Column | undefined =>
   (Object.keys(names) as Column[]).find((name) => names[name].test(text));
 
 /** Returns a `Column`, or for a dependent in the employee's row a name such as `child2.birth`. */
 export function toColumn(header: string): string | undefined {
-  const plain = squash(header.replace(/\([^()]*\)/g, '').replace('#', 'number'));
+  const [, remark = ''] = /\(([^()]*)\)/.exec(header) ?? [];
+  const rest = header.replace(/\([^()]*\)|['\u2019]s\b/g, '').replace('#', 'number');
+  // `DOB (spouse)` is `Spouse DOB`, and `ZIP (work)` is not the home's.
+  const plain = squash(/^(?:spouse|child|dep|work|office)/i.test(remark) ? remark + rest : rest);
   if (/^(?:employee|member|subscriber|associate|worker)$/.test(plain)) return 'name';
-  // `Salary (annual)` is `Annual salary`.
-  const [, unit = ''] = /\((?:per )?(annual|yearly|monthly|hourly)\)/i.exec(header) ?? [];
   // Each member of a family has their own, so these link nobody.
-  if (/^(?:member(?:id|number|ssn)|ssn|socialsecuritynumber)$/.test(plain)) return undefined;
+  if (/^(?:member(?:id|number|ssn)|ssn|socialsecuritynumber|number|no|num)$/.test(plain)) return undefined;
   const bare = plain.replace(owner, '');
-  const own = findName(unit.toLowerCase() + bare) ?? findName(bare);
+  const own = findName(squash(remark) + bare) ?? findName(bare);
   if (own !== undefined) return own;
-  const [, who, before, rest = '', after] = relative.exec(plain) ?? [];
-  const name = findName(rest);
+  const [, who, before, ending = '', after] = relative.exec(plain) ?? [];
+  const name = findName(ending);
   if (name === undefined || !relativeColumns.includes(name)) return undefined;
   const person = `${who === 'dep' ? 'dependent' : who}${before}${after}`;
   return person === 'dependent' && name === 'relationship' ? name : `${person}.${name}`;
+}
+
+/** Whether the result may be wrong because a column with this title is not read. */
+export function mayMatter(title: string, kind: 'small-group' | 'ichra'): boolean {
+  if (/gender|\bsex|ssn|social|\bid\b|phone|mail|address|zip|city|state\b/i.test(title)) return false;
+  return (
+    kind === 'ichra'
+      ? /terminat|allowance/i
+      : /terminat|dob|birth|\bages?\b|spouse|child|dependent|tobacco|smok|waive/i
+  ).test(title);
 }

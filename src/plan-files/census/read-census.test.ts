@@ -71,6 +71,13 @@ test.each([
     ],
   ],
   ['with ids of their own', ['ID,Type,Age', '1,E,40', '2,S,38', '3,Child,5', '4,E,30']],
+  ['by letters', ['Member Type,Age,Name', 'E,40', 'S,38', 'C,5', 'E,30']],
+  [
+    "by the employee's name",
+    ['Employee Name,Dependent Name,Rel,Age', 'A,,EE,40', 'D,,EE,30', 'A,B,SP,38', 'A,C,CH,5'],
+  ],
+  ['beside a repeated employee', ['Employee,Age,Rel,Dependent Age', 'A,40,SP,38', 'A,40,CH,5', 'D,30,,']],
+  ['in columns with other titles', ["Age,Spouse's Age,Age (Child #1)", '40,38,5', '30,,']],
   ['below blank relationships', ['Name,Relationship,Age', 'A,,40', 'B,Wife,38', 'C,Daughter,5', 'D,,30']],
   ['in columns', ['Employee Age,Spouse Age,Child 1 DOB,Child 2 DOB', '40,38,1/1/22,N/A', '30,,,']],
   [
@@ -136,12 +143,35 @@ test.each([
   [['1,EE,40,,', '1,,20,,'], 'row 4, Rel: is empty'],
   [['1,EE,40,,', '1,SP,40,,', '1,SP,41,,'], 'row 5, Rel: "SP" is a second spouse'],
   [['1,EE,40,,', '1,EE,38,,'], 'row 3, ID: "1" is also the employee in row 4'],
-  [['1,EE,40,Family,'], 'row 3, Tier: "Family" includes dependents'],
+  [['1,EE,40,Family,'], 'row 3, Tier: "Family" does not fit'],
+  [['1,EE,40,EE+1,', '1,SP,40,,', '1,CH,4,,'], 'row 3, Tier: "EE+1" does not fit'],
+  [['1,EE,40,,', '1,CH,"5,8",,'], 'row 4, Age: "5,8"'],
   [['1,EE,40,,Former'], 'row 3, Smoker?: "Former"'],
 ])('leaves out the whole family, and only that, for %j', async (lines, problem) => {
   const census = await read(['ID,Rel,Age,Tier,Smoker?', '9,EE,30,,Y', ...lines]);
   expect(toFamilies(census).slice(0, 2)).toEqual(['30', 'Unreadable']);
   expect(census.problems[0]).toStartWith(`c.csv ${problem}`);
+});
+
+test.each([
+  [
+    ['Name,Rel,Age', 'Zed Adams,EE,40', 'Amy Baker,CH,5', 'Tom Baker,EE,40'],
+    'could belong to the employee in row 2 or 4',
+  ],
+  [['ID,Rel,Age', '1,EE,40', '2,EE,40', '7,CH,5'], 'row 4, ID: "7" is not an employee'],
+  [['Name,Rel,DOB', 'A,EE,1/1/80', 'A,EE,1/1/80'], 'is also the employee in row 3'],
+  [
+    ['Name,Rel,DOB', 'A,EE,1/1/80', 'B,CH,1/1/20', 'B,CH,1/1/20'],
+    'row 4, Rel: "CH" lists a dependent for the second',
+  ],
+  [['Name,Status,Age', 'A,Furloughed,40'], 'row 2, Status: "Furloughed"'],
+  [['Name,# of Children,Age', 'A,3,40'], '# of Children: this column is not understood'],
+  [['Name,Spouse Name,Age,Spouse DOB', 'A,B,40,'], 'row 2, Spouse DOB: is empty'],
+  [['Name,Rel,Age', 'Maria de la Cruz,,'], 'row 2, Age: is empty'],
+])('names what could make a premium wrong in %j', async (lines, problem) => {
+  const last = lines[0].includes('Rel') && lines[1].includes('EE') ? '9,EE,' : '9,,';
+  const { problems } = await read([...lines, last + (lines[0].endsWith('Rel,DOB') ? '1/1/90' : '30')]);
+  expect(problems[0]).toContain(problem);
 });
 
 test('names a dependent without an employee, but never a Social Security number', async () => {
@@ -181,7 +211,8 @@ describe('for an ICHRA', () => {
     ['Pay Rate', '20', 31_200],
     ['Pay Rate,Pay Frequency', '2000,Bi-weekly', 52_000],
     ['Pay Rate,Pay Frequency', '52000,Bi-weekly', 52_000],
-    ['Salary (monthly)', '4000', 48_000],
+    ['Household Income (monthly)', '4000', 48_000],
+    ['Pay (weekly)', '95', 4_940],
   ])('%s of %s is an income of %d', async (header, cells, income) => {
     expect((await readFacts(`ZIP,${header}`, `77004,${cells}`)).income).toBe(income);
   });
@@ -190,9 +221,10 @@ describe('for an ICHRA', () => {
     ['Pay', '2000'],
     ['Annual Salary', '22.50'],
     ['Hourly Rate', '41600'],
+    ['Salary ($000s)', '52'],
   ])('%s of %s is named', async (header, text) => {
     expect(await readFacts(`ZIP,${header}`, `77004,${text}`)).toStartWith(
-      `c.csv row 2, ${header}: "${text}" may be`,
+      `c.csv row 2, ${header}: "${text}" `,
     );
   });
 

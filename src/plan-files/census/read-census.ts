@@ -7,7 +7,9 @@ import { type NamedFile, nameOf } from '../sheets/decode.ts';
 import { openTables } from '../sheets/table.ts';
 import { CensusRow, type Member } from './census-row.ts';
 import { type CensusTable, openCensusTable } from './census-table.ts';
-import type { Relationship } from './values.ts';
+import { mayMatter } from './columns.ts';
+import { type Family, findFamilies } from './families.ts';
+import type { Coverage, Relationship } from './values.ts';
 
 export interface CensusEmployee {
   /** As a spreadsheet counts. */
@@ -26,17 +28,6 @@ export interface Census {
   readonly problems: readonly string[];
   /** What was assumed or skipped. */
   readonly notes: readonly string[];
-}
-
-interface Dependent {
-  readonly row: CensusRow;
-  /** Undefined if it is unreadable. */
-  readonly relationship: Relationship | undefined;
-}
-
-interface Family {
-  readonly row: CensusRow;
-  readonly dependents: Dependent[];
 }
 
 /**
@@ -59,7 +50,12 @@ export async function readCensus(
   checkColumns(name, tables, kind);
   const notes: string[] = [];
   const rows = tables.map((table) => table.rows.map((row) => new CensusRow(table, row)));
-  const families = findFamilies(tables, rows, notes);
+  const footers = new Set(rows.flat().filter(({ isFooter }) => isFooter));
+  for (const { place } of footers) notes.push(`Row ${place.row} is skipped as a total or a remark.`);
+  const families = findFamilies(
+    rows.map((all) => all.filter((row) => !footers.has(row))),
+    notes,
+  );
   checkFamilies(name, families);
   const employees = families.map((family): CensusEmployee => {
     const { place, id, name } = family.row;
@@ -72,7 +68,15 @@ export async function readCensus(
   });
   const unused = tables.flatMap(({ unusedTitles }) => unusedTitles);
   if (unused.length > 0) notes.push(`These columns are not used: ${[...new Set(unused)].join(', ')}.`);
-  const problems = rows.flat().flatMap((row) => row.problems);
+  const problems = [
+    ...unused
+      .filter((title) => mayMatter(title, kind))
+      .map(
+        (title) =>
+          `${name}, ${title}: this column is not understood, but may change the result. Rename or remove it.`,
+      ),
+    ...rows.flat().flatMap((row) => row.problems),
+  ];
   if (employees.every(({ facts }) => facts === undefined))
     throw new ExplainedError([`No employee in ${name} can be quoted.`, ...problems.slice(0, 3)].join(' '));
   return { file: name, employees, problems, notes };
@@ -107,55 +111,6 @@ function checkFamilies(file: string, families: readonly Family[]): void {
     );
 }
 
-/** A dependent belongs to the employee with the same id, or else to the one above. */
-function findFamilies(
-  tables: readonly CensusTable[],
-  rows: readonly CensusRow[][],
-  notes: string[],
-): Family[] {
-  const families: Family[] = [];
-  const byKey = new Map<string, Family>();
-  const dependents: (Dependent & { readonly above: Family | undefined })[] = [];
-  for (const [at, { namesEmployees }] of tables.entries()) {
-    let above: Family | undefined;
-    for (const row of rows[at] ?? []) {
-      if (row.isFooter) {
-        notes.push(`Row ${row.place.row} is skipped as a total or a remark.`);
-        continue;
-      }
-      const { key } = row;
-      const stated = row.readRelationship();
-      const isNew = key !== '' && !byKey.has(key);
-      if (stated !== 'self' && (stated !== 'unstated' || (namesEmployees && !isNew))) {
-        const relationship = stated === 'unstated' ? row.refuse('relationship') : stated;
-        dependents.push({ row, relationship, above });
-        continue;
-      }
-      above = { row, dependents: [] };
-      families.push(above);
-      const twin = byKey.get(key)?.row;
-      if (twin !== undefined) {
-        const problem = (other: CensusRow) =>
-          `is also the employee in row ${other.place.row}: state each relationship`;
-        twin.refuse(twin.keyColumn, problem(row));
-        row.refuse(row.keyColumn, problem(twin));
-      } else if (isNew) byKey.set(key, above);
-    }
-  }
-  // Some files number every person, and then ids link nobody.
-  const areLinked = dependents.some(({ row }) => byKey.has(row.key));
-  if (!areLinked && dependents.length > 0)
-    notes.push('Each dependent is taken to belong to the employee above.');
-  for (const { above, ...dependent } of dependents) {
-    const { row } = dependent;
-    const family = areLinked && row.key !== '' ? byKey.get(row.key) : above;
-    if (family !== undefined) family.dependents.push(dependent);
-    else if (row.key === '') row.refuse('relationship', 'has no employee above it');
-    else row.refuse(row.keyColumn, 'is not an employee in this file');
-  }
-  return families;
-}
-
 type Outcome = Pick<CensusEmployee, 'facts' | 'leftOut'>;
 
 /** An offer is tested for the employee alone, and also for one who waives it. */
@@ -167,18 +122,38 @@ function readOffer({ row }: Family): Outcome {
   return { facts: { ...offer, people: [employee] } };
 }
 
-function readEnrollment({ row, dependents }: Family, notes: string[]): Outcome {
+function readEnrollment(family: Family, notes: string[]): Outcome {
+  const { row, dependents } = family;
   if (row.hasLeft) return { leftOut: 'Not eligible' };
   const coverage = row.readCoverage();
   if (coverage === 'waived') return { leftOut: 'Waived' };
-  const isCovered = (relationship: Relationship | undefined) => {
-    const excluded = relationship === 'spouse' ? 'children' : 'spouse';
-    if (coverage !== 'employee' && coverage !== excluded) return true;
+  const employee = row.readMember('self', true);
+  const others = readDependents(family, (relationship) => {
+    if (coverage !== 'employee' && coverage !== (relationship === 'spouse' ? 'children' : 'spouse'))
+      return true;
     notes.push(`Row ${row.place.row}: a dependent is left out, whom the coverage tier does not include.`);
     return false;
-  };
-  const employee = row.readMember('self', true);
-  const others: Member[] = row.readRelatives().filter(({ relationship }) => isCovered(relationship));
+  });
+  const isReadable = [family, ...dependents].every((each) => each.row.problems.length === 0);
+  if (employee === undefined || !isReadable) return { leftOut: 'Unreadable' };
+  if (!fitsTier(others, coverage)) {
+    row.refuse(
+      'coverage',
+      'does not fit the dependents who are listed: correct it, or add their dates of birth',
+    );
+    return { leftOut: 'Unreadable' };
+  }
+  if (others.some(({ age, relationship }) => relationship === 'dependent' && age >= independentAge))
+    notes.push(`Row ${row.place.row}: a dependent of 26 or older is priced, but may not be eligible.`);
+  return { facts: { people: [employee, ...others] } };
+}
+
+function readDependents(
+  { row, dependents }: Family,
+  isCovered: (relationship: Relationship) => boolean,
+): Member[] {
+  const members = row.readRelatives().filter(({ relationship }) => isCovered(relationship));
+  const seen = new Set<string>();
   for (const { row: own, relationship } of dependents) {
     if (
       relationship === undefined ||
@@ -187,20 +162,21 @@ function readEnrollment({ row, dependents }: Family, notes: string[]): Outcome {
       !isCovered(relationship)
     )
       continue;
-    const member = own.readMember(relationship, true);
-    if (relationship === 'spouse' && others.some((each) => each.relationship === 'spouse'))
+    const person = own.identify(relationship);
+    if (person !== undefined && seen.has(person))
+      own.refuse('relationship', 'lists a dependent for the second time');
+    if (person !== undefined) seen.add(person);
+    if (relationship === 'spouse' && members.some((each) => each.relationship === 'spouse'))
       own.refuse('relationship', `is a second spouse of the employee in row ${row.place.row}`);
-    if (member !== undefined) others.push(member);
+    const member = own.readMember(relationship, true);
+    if (member !== undefined) members.push(member);
   }
-  const isReadable = [row, ...dependents.map((each) => each.row)].every(
-    ({ problems }) => problems.length === 0,
-  );
-  if (employee === undefined || !isReadable) return { leftOut: 'Unreadable' };
-  if (others.length === 0 && coverage !== 'any' && coverage !== 'employee') {
-    row.refuse('coverage', 'includes dependents, but none is listed: add their dates of birth');
-    return { leftOut: 'Unreadable' };
-  }
-  if (others.some(({ age, relationship }) => relationship === 'dependent' && age >= independentAge))
-    notes.push(`Row ${row.place.row}: a dependent of 26 or older is priced, but may not be eligible.`);
-  return { facts: { people: [employee, ...others] } };
+  return members;
+}
+
+function fitsTier(dependents: readonly Member[], coverage: Coverage): boolean {
+  if (coverage === 'any' || coverage === 'employee') return true;
+  if (coverage === 'one') return dependents.length === 1;
+  const kinds = new Set(dependents.map(({ relationship }) => relationship));
+  return kinds.size >= (coverage === 'spouse and children' ? 2 : 1);
 }

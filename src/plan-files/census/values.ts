@@ -8,7 +8,7 @@ export type Relationship = 'self' | 'spouse' | 'dependent';
 /** Returns a reader that finds the first value whose pattern matches a text without its case and punctuation. */
 function byPattern<Value>(patterns: readonly (readonly [RegExp, Value])[]) {
   return (text: string): Value | undefined => {
-    const plain = squash(text);
+    const plain = squash(text.normalize('NFKD'));
     return patterns.find(([pattern]) => pattern.test(plain))?.[1];
   };
 }
@@ -31,7 +31,15 @@ const readTobaccoWords = byPattern([
 ]);
 
 /** Who enrolls. `any`: whoever is listed. */
-export type Coverage = 'waived' | 'employee' | 'spouse' | 'children' | 'family' | 'any';
+export type Coverage =
+  | 'waived'
+  | 'employee'
+  | 'spouse'
+  | 'children'
+  | 'spouse and children'
+  | 'one'
+  | 'family'
+  | 'any';
 
 const employee = '(?:e|ee|emp|employee|self|subscriber)';
 const employeeAnd = (others: string) => new RegExp(`^(?:${employee}(?:and|plus)?(?:${others}))$`);
@@ -44,19 +52,26 @@ export const readCoverage = byPattern<Coverage>([
   [new RegExp(`^(?:${employee}(?:only)?|eo|single|individual)$`), 'employee'],
   [employeeAnd('s|sp|spouse|(?:domestic)?partner'), 'spouse'],
   [employeeAnd('[1-9]?(?:c|ch|child|children)'), 'children'],
-  [employeeAnd('f|fam|family|sc|spouse(?:and)?child(?:ren)?|[1-9]|one|dependents?'), 'family'],
+  [employeeAnd('sc|spch|spouse(?:and)?child(?:ren)?'), 'spouse and children'],
+  [employeeAnd('1|one'), 'one'],
+  [employeeAnd('f|fam|family|[2-9](?:ormore)?|dependents?'), 'family'],
   [/^(?:f|fa|fam|family)$/, 'family'],
   [/^(?:y|yes|x|true|enroll(?:ed|ing)?|elect(?:ed)?|covered|active|cobra|medical)$/, 'any'],
 ]);
 
-export const saysWaived = (text: string): boolean => /^(?:waiv|declin)/i.test(text);
-
 export const readWaived = (text: string): boolean | undefined =>
-  /^[wx]$/i.test(text) || saysWaived(text) || readYesNo(text);
+  /^(?:[wx]$|waiv|declin)/i.test(text) || readYesNo(text);
 
-/** Whether an employment status says that the person is not offered coverage. */
-export const hasLeft = (status: string): boolean =>
-  /^(?:t|term|termed|terminated|inactive|separated|deceased|ineligible|noteligible)$/.test(squash(status));
+/** A column `Status` may also be about hours, pay or marriage. */
+export const readStatus = byPattern<'active' | 'waived' | 'left'>([
+  [/^(?:w$|waiv|declin)/, 'waived'],
+  [/^(?:t$|term|inactive|resign|retire|separated$|deceased|contract|1099|ineligible|noteligible)/, 'left'],
+  [/^(?:a|l|e|ee|ft|pt|f|p|s|m|loa|single|married|divorced|widowed)$/, 'active'],
+  [
+    /^(?:active|full|part|(?:on)?leave|cobra|eligible|enroll|employe|regular|current|new|salar|hourly|(?:non)?exempt)/,
+    'active',
+  ],
+]);
 
 /** Also reads ZIP+4 with a space or without a separator, whose leading zero may be lost, too. */
 export function readLongZipCode(text: string): string | undefined {

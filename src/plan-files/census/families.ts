@@ -1,0 +1,115 @@
+/** Puts the dependents of a census with their employees. */
+import type { CensusRow } from './census-row.ts';
+import type { Relationship } from './values.ts';
+
+export interface Dependent {
+  readonly row: CensusRow;
+  /** Undefined if it is unreadable. */
+  readonly relationship: Relationship | undefined;
+}
+
+export interface Family {
+  readonly row: CensusRow;
+  readonly dependents: Dependent[];
+}
+
+/** A dependent with what stands before it in its sheet. */
+interface Placed extends Dependent {
+  readonly previous: CensusRow | undefined;
+  /** The position of the last employee among all. */
+  readonly above: number | undefined;
+}
+
+/** Bounds the comparisons of names for each dependent. */
+const maxCompared = 100;
+
+/** A dependent belongs to the employee with the same key, or else to the one above. */
+export function findFamilies(sheets: readonly (readonly CensusRow[])[], notes: string[]): Family[] {
+  const { families, byKey, dependents } = sortRows(sheets);
+  // Some files give every person an id of their own.
+  const areLinked = dependents.some(({ row }) => byKey.has(row.key));
+  const areAllBelow = dependents.every(({ above }) => above === families.length - 1);
+  let isAnyByOrder = false;
+  for (const dependent of dependents) {
+    const { row, above: at = -1 } = dependent;
+    const [linked, above] = [byKey.get(row.key), families[at]];
+    if (linked !== undefined) linked.dependents.push(dependent);
+    else if (row.key !== '' && (areLinked || !continuesId(dependent, above)))
+      row.refuse(row.keyColumn, 'is not an employee in this file');
+    else if (above === undefined) row.refuse('relationship', 'has no employee above it');
+    else {
+      isAnyByOrder = true;
+      above.dependents.push(dependent);
+      // In a list that is sorted by name, or has its employees first, the order says nothing.
+      const others = areAllBelow ? families.slice(-maxCompared) : families.slice(at + 1, at + 2);
+      const namesake = sharesName(row, above.row)
+        ? undefined
+        : others.find((each) => sharesName(row, each.row));
+      if (namesake === undefined) continue;
+      const both = `${above.row.place.row} or ${namesake.row.place.row}`;
+      row.refuse('relationship', `could belong to the employee in row ${both}: add the column "Employee ID"`);
+      namesake.dependents.push(dependent);
+    }
+  }
+  if (isAnyByOrder) notes.push('Each dependent is taken to belong to the employee above.');
+  return families;
+}
+
+function sortRows(sheets: readonly (readonly CensusRow[])[]) {
+  const families: Family[] = [];
+  const byKey = new Map<string, Family>();
+  const byPerson = new Map<string | undefined, Family>();
+  const dependents: Placed[] = [];
+  const addEmployee = (row: CensusRow): number => {
+    const family = { row, dependents: [] };
+    const [key, person] = [row.key, row.identify('self')];
+    const twin = byKey.get(key) ?? byPerson.get(person);
+    if (twin !== undefined) refuseTwins(row, twin.row);
+    if (key !== '') byKey.set(key, twin ?? family);
+    if (person !== undefined) byPerson.set(person, family);
+    return families.push(family) - 1;
+  };
+  for (const rows of sheets) {
+    let above: number | undefined;
+    for (const [at, row] of rows.entries()) {
+      const stated = row.readRelationship();
+      const isKnown = byKey.has(row.key);
+      const mayBeEmployee =
+        !row.hasDependentBeside && (!row.table.namesEmployees || (row.key !== '' && !isKnown));
+      if (stated === 'self' || (stated === 'unstated' && mayBeEmployee)) {
+        above = addEmployee(row);
+        continue;
+      }
+      const listed = row.key === '' ? families[above ?? -1] : byKey.get(row.key);
+      if (row.repeatsEmployee && row.birth !== listed?.row.birth) above = addEmployee(row);
+      const unstated = () => (row.hasDependentBeside ? 'dependent' : row.refuse('relationship'));
+      dependents.push({
+        row,
+        relationship: stated === 'unstated' ? unstated() : stated,
+        previous: rows[at - 1],
+        above,
+      });
+    }
+  }
+  return { families, byKey, dependents };
+}
+
+function refuseTwins(one: CensusRow, other: CensusRow): void {
+  const column = one.key === '' || one.key !== other.key ? 'birth' : one.keyColumn;
+  const toProblem = ({ place }: CensusRow) =>
+    `is also the employee in row ${place.row}: list each person once, with their relationship`;
+  other.refuse(column, toProblem(one));
+  one.refuse(column, toProblem(other));
+}
+
+/** Whether a dependent's own id follows from the row above, as `101-02` from `101`, or 8 from 7. */
+function continuesId({ row: { key }, previous }: Placed, above: Family | undefined): boolean {
+  if (above === undefined) return false;
+  const family = above.row.key.replace(/[-.]\d+$/, '');
+  return (key.startsWith(family) && key.length > family.length) || Number(key) === Number(previous?.key) + 1;
+}
+
+function sharesName(one: CensusRow, other: CensusRow): boolean {
+  const toWords = ({ name }: CensusRow): string[] => name.toLowerCase().match(/\p{L}{3,}/gu) ?? [];
+  return toWords(one).some((word) => toWords(other).includes(word));
+}
