@@ -59,6 +59,7 @@ const refusals: readonly (readonly [error: string, from: string, to: string])[] 
   ['problem bad: its status is 400, not 404', '[gone, lent]', '[gone, bad]'],
   ['an incomplete problem', '      x-problems: [bad]\n', ''],
   ['the type of a problem is an absolute URI', "'https://library.example/problems/'", 'problems'],
+  ['this x-max-bytes', 'requestBody:\n', 'requestBody:\n        x-max-bytes: 2 MiB\n'],
   // Security and paths
   ['alternatives in security', '- tokens: [lend]', '- tokens: [lend]\n        - {}'],
   ['this x-public', 'operationId: changeBook', 'operationId: changeBook\n      x-public: { except: [lost] }'],
