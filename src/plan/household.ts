@@ -40,10 +40,14 @@ const tiersPerAdultCount = 4;
 
 export function toHousehold(people: readonly Person[]): Household {
   const oldestFirst = people.toSorted((a, b) => b.age - a.age);
-  const adultCount = oldestFirst.filter(({ age }) => age >= adultAge).length;
+  // A couple under 21 are not among the three children who pay. In a child-only policy, `self` is one of them.
+  const hasSpouse = people.some(({ relationship }) => relationship === 'spouse');
+  const isChild = ({ age, relationship }: Person) =>
+    age < adultAge && !(hasSpouse && (relationship === 'self' || relationship === 'spouse'));
+  const children = oldestFirst.filter(isChild).slice(0, maxPayingChildren);
   return {
     size: people.length,
-    payers: oldestFirst.slice(0, adultCount + maxPayingChildren),
+    payers: [...oldestFirst.filter((each) => !isChild(each)), ...children],
     tier: findTier(oldestFirst),
     oldestAge: oldestFirst[0]?.age ?? 0,
   };

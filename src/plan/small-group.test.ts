@@ -94,6 +94,16 @@ test.each([
   expect(items).toMatchObject([{ premium: 1100.01, employerCost }]);
 });
 
+test('an employee and a spouse under 21 do not count toward the three children who pay', () => {
+  const people = [
+    { age: 20, relationship: 'self' },
+    { age: 20, relationship: 'spouse' },
+    { age: 1 },
+    { age: 0 },
+  ];
+  expect(quoteGroup([makeGroupPlan('A', byAge)], { employees: [{ people }] }).items[0].premium).toBe(800);
+});
+
 test('lists only small-group plans, lowest premium first, and filters them', () => {
   const gold = makeGroupPlan('Gold', 600, { metalLevel: 'Gold' });
   const plans = [gold, makePlan('Individual', 100), makeGroupPlan('Silver', 500)];
