@@ -8,6 +8,7 @@ import { findPlaces } from '../finder/household-form.tsx';
 type Place = components['schemas']['Place'];
 
 const example = new File([exampleText], 'example-census.csv', { type: 'text/csv' });
+const exampleZipCode = '77002';
 const kinds = { 'small-group': 'Small-group plans', ichra: 'Individual coverage HRA (ICHRA)' } as const;
 
 function findNextFirstOfMonth(): string {
@@ -24,19 +25,25 @@ export function CensusForm(given: {
   const [kind, setKind] = useState<Terms['kind']>('small-group');
   const [choices, setChoices] = useState<readonly Place[]>([]);
 
+  const [place, setPlace] = useState('');
+  const tryExample = () => {
+    setFile(example);
+    setPlace(place || exampleZipCode);
+  };
+
   async function findTerms(data: FormData): Promise<Terms> {
     const read = (name: string) => `${data.get(name) ?? ''}`.trim();
     const effectiveDate = read('effectiveDate');
     if (kind === 'ichra') return { kind, effectiveDate, allowance: Number(read('allowance')) };
-    const places = await findPlaces(read('place'));
-    const place = places.length === 1 ? places[0] : places.find(({ county }) => county === read('county'));
+    const places = await findPlaces(place.trim());
+    const found = places.length === 1 ? places[0] : places.find(({ county }) => county === read('county'));
     if (places.length === 0)
-      throw new Error(`We cannot find “${read('place')}”. Enter a ZIP code, or a city and state.`);
+      throw new Error(`We cannot find “${place}”. Enter a ZIP code, or a city and state.`);
     setChoices(places.length > 1 ? places : []);
-    if (place === undefined)
+    if (found === undefined)
       throw new Error('This place is in several counties. Choose the employer’s county.');
     const readShare = (name: string) => ({ [read(`${name}Unit`)]: Number(read(name)) });
-    const { county, zipCode } = place;
+    const { county, zipCode } = found;
     return {
       kind,
       effectiveDate,
@@ -51,6 +58,11 @@ export function CensusForm(given: {
     <form
       class="terms card part"
       aria-label="Census and offer"
+      onDragOver={(event) => event.preventDefault()}
+      onDrop={(event) => {
+        event.preventDefault();
+        setFile(event.dataTransfer?.files[0] ?? file);
+      }}
       onSubmit={(event) => {
         event.preventDefault();
         const data = new FormData(event.currentTarget);
@@ -63,7 +75,7 @@ export function CensusForm(given: {
         ) : (
           <b>{file.name}</b>
         )}
-        <button class="link push" type="button" onClick={() => setFile(example)}>
+        <button class="link push" type="button" onClick={tryExample}>
           Use an example
         </button>
         <button class="link" type="button" onClick={() => saveFile(example, example.name)}>
@@ -113,7 +125,17 @@ export function CensusForm(given: {
           <>
             <div class="field">
               <label for="place">Employer’s ZIP code or city</label>
-              <input id="place" name="place" required maxLength={200} onInput={() => setChoices([])} />
+              <input
+                id="place"
+                name="place"
+                required
+                maxLength={200}
+                value={place}
+                onInput={({ currentTarget }) => {
+                  setPlace(currentTarget.value);
+                  setChoices([]);
+                }}
+              />
             </div>
             {choices.length > 0 && <CountyField choices={choices} />}
             <ShareField name="employee" label="Employer pays for employees" percent={50} />

@@ -30,22 +30,20 @@ export function CensusResult({ report }: { readonly report: Report }) {
     <section class="census" aria-labelledby="result">
       {fictional !== undefined && <p class="note banner">{fictional}</p>}
       <div class="row">
-        <div>
-          <h2 id="result" ref={heading} tabIndex={-1}>
-            {toHeading(report)}
-          </h2>
-          <p class="soft">
-            Coverage from {new Date(terms.effectiveDate).toLocaleDateString('en-US', longDay)} for{' '}
-            {describeCensus(report)} {describeOffer(terms)}
-          </p>
-        </div>
+        <h2 id="result" ref={heading} tabIndex={-1}>
+          {toHeading(report)}
+        </h2>
         <span class="push">
           <DownloadButton fileName={`${quote.kind}-quote`} toSheets={() => toReportSheets(report)} />
         </span>
+        <p class="soft">
+          Coverage from {new Date(terms.effectiveDate).toLocaleDateString('en-US', longDay)} for{' '}
+          {describeCensus(report)} {describeOffer(terms)}
+        </p>
       </div>
       {problems.length > 0 && (
         <div class="card part note" role="alert">
-          <h3>Fix these rows and choose the file again</h3>
+          <h3>Not included in this quote</h3>
           <Long of={problems}>{(text) => <p key={text}>{text}</p>}</Long>
         </div>
       )}

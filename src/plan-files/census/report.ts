@@ -71,7 +71,8 @@ export function listNotes({ census, quote }: Report): string[] {
   const pay =
     "Pay stands in for household income where the file has none. Hourly pay counts for 130 hours a month, as in the IRS's rate-of-pay safe harbor.";
   return [
-    ...assumptions.map(({ text }) => text),
+    // The API does not know of the rows that were never sent; `describeCensus` counts all.
+    ...assumptions.filter(({ code }) => code !== 'failed-rows').map(({ text }) => text),
     ...(kind === 'ichra' ? [pay] : []),
     ...leftOut.map(
       (plan) => `${plan.planName ?? plan.objectId} is left out: ${leftOutReasons[plan.reason]}.`,
