@@ -16,5 +16,5 @@ test('lets other work run before a calculation ends', async () => {
 
 test('stops a calculation that is no longer wanted', async () => {
   const endless = workUntil(() => false);
-  await expect(inTurns(endless, AbortSignal.timeout(10))).rejects.toThrow('timed out');
+  await expect(inTurns(endless, AbortSignal.timeout(10))).rejects.toThrow('disconnected');
 });

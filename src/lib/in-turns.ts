@@ -1,26 +1,28 @@
 /** Long calculations share the event loop with other requests. */
 import { setImmediate } from 'node:timers/promises';
+import { Failure } from './failure.ts';
 
 const turnMs = 3;
 
 /** There is one line for the process, as there is one event loop: ten calculations delay a request no more than one. */
 let line: Promise<void> = Promise.resolve();
 
-/** Resolves after the requests that have arrived meanwhile, and after the calculations that were waiting. */
-export function nextTurn(): Promise<void> {
+/**
+ * Resolves after the requests that have arrived meanwhile, and after the calculations that were waiting.
+ *
+ * @param signal of the client's connection
+ * @throws {Failure} if the client is gone, which ends the work without an unexpected error in the log
+ */
+export async function nextTurn(signal?: AbortSignal): Promise<void> {
   line = line.then(() => setImmediate());
-  return line;
+  await line;
+  if (signal?.aborted) throw new Failure('malformed-parameter', 'The client has disconnected.');
 }
 
-/**
- * Runs a calculation that yields after each small step, and returns its result.
- *
- * @throws the reason of `signal`, once it is aborted
- */
+/** Runs a calculation that yields after each small step, and returns its result. Throws like `nextTurn`. */
 export async function inTurns<Result>(steps: Iterator<void, Result>, signal?: AbortSignal): Promise<Result> {
   for (;;) {
-    await nextTurn();
-    signal?.throwIfAborted();
+    await nextTurn(signal);
     const endMs = performance.now() + turnMs;
     do {
       const step = steps.next();

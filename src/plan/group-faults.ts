@@ -21,6 +21,9 @@ export function findGroupFaults(request: GroupQuoteRequest): { pointer: string; 
     for (const name of ['contribution', 'exchange', 'filter'] as const) {
       if (request[name] !== undefined) add(`/${name}`, 'applies only to small-group plans');
     }
+    for (const name of ['county', 'zipCode'] as const) {
+      if (request[name] !== undefined) add(`/${name}`, 'belongs in each employee for an ICHRA');
+    }
     if (request.allowance === undefined && request.employees.every((each) => each.allowance === undefined))
       add('/allowance', 'is required for an ICHRA');
     return faults;

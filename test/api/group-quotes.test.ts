@@ -104,6 +104,7 @@ test.each([
   ['/zipCode', { ...smallGroup, county: undefined }],
   ['/contribution/employee', { ...smallGroup, contribution: { employee: { percent: 50, amount: 1 } } }],
   ['/allowance', { ...ichra, allowance: undefined }],
+  ['/county', { ...ichra, county: harris }],
   ['/planYear', { ...ichra, planYear: undefined }],
   ['/employees/0/name', { ...ichra, employees: [{ name: 'A', people }] }],
 ])('refuses a wrong %s', async (pointer, body) => {

@@ -60,13 +60,18 @@ test('the trace of a write includes both projections', async () => {
   }
 });
 
-test('the trace of a quote has no income or care', async () => {
+const care = [{ service: 'rare-condition', price: 10 }];
+const household = { county: '48201', income: 48271.93, people: [{ age: 40 }] };
+
+test.each([
+  ['/v1/quotes', { ...household, people: [{ age: 40, care }] }],
+  ['/v1/group-quotes', { kind: 'ichra', planYear: 2027, allowance: 400, employees: [household] }],
+])('the trace of %s has no income or care', async (path, body) => {
   const traceId = newTraceId();
-  const people = [{ age: 40, care: [{ service: 'rare-condition', price: 10 }] }];
-  const quoted = await call('POST', '/v1/quotes', {
+  const quoted = await call('POST', path, {
     base: planbase.roles.api.url,
     headers: { traceparent: `00-${traceId}-00f067aa0ba902b7-01` },
-    body: { county: '48201', income: 48271.93, people },
+    body,
   });
   expect(quoted.status).toBe(200);
   await until('the span has arrived', 30_000, async () => findSpans(traceId).length > 0);

@@ -3,8 +3,9 @@ import type { MarketReader } from '../../markets/market-reader.ts';
 import type { County } from '../../places/counties.ts';
 import { type Address, type Location, locate } from '../../places/locate.ts';
 import type { Market } from '../../plan/market.ts';
+import { confirmPlace, readMarket } from '../quoting.ts';
 
-/** People times plan variants, over all counties: a few seconds of calculation. */
+/** People times plan variants, over all counties. 5,000 families of five in the largest real county need about half. */
 const maxWork = 50_000_000;
 
 /** The places and markets of one group quote. */
@@ -20,12 +21,9 @@ export class GroupMarkets {
     this.planYear = planYear;
   }
 
-  /** The Census Bureau's counties of a ZIP code are stored by state, which only a first guess tells. */
   async locate(address: Address): Promise<Location> {
-    const guess = await locate(address);
-    if (guess.kind !== 'found' || address.zipCode === undefined) return guess;
-    const counties = await this.#reader.countiesOf(this.#toName(guess), address.zipCode);
-    return counties === undefined ? guess : await locate(address, counties);
+    const name = { org: this.#org, planYear: this.planYear };
+    return await confirmPlace(this.#reader, name, address, await locate(address));
   }
 
   /**
@@ -33,16 +31,12 @@ export class GroupMarkets {
    *
    * @throws {Failure} `invalid-body` if that is more than one request may calculate
    */
-  async charge(county: County, people: number): Promise<Market> {
-    const market = await this.#reader.market(this.#toName(county), county.county);
+  async charge({ county, state }: County, people: number): Promise<Market> {
+    const market = await readMarket(this.#reader, { org: this.#org, state, planYear: this.planYear }, county);
     this.#work += people * market.cards.length;
     if (this.#work <= maxWork) return market;
     const detail =
       'This census times the plans where it is quoted exceeds 50 million premiums. Send it in parts.';
     throw new Failure('invalid-body', detail);
-  }
-
-  #toName({ state }: County) {
-    return { org: this.#org, state, planYear: this.planYear };
   }
 }

@@ -53,7 +53,7 @@ export async function quoteIchra(
     for (const note of homes.flatMap(noteHome)) notes.set(note.code, note);
     await inTurns(testAll(request, members, homes, results), signal);
   }
-  await nextTurn();
+  await nextTurn(signal);
   return toIchraQuote(markets.planYear, results, [...notes.values()]);
 }
 
@@ -81,8 +81,7 @@ async function locateAll(
 ): Promise<Neighbors[]> {
   const places: Neighbors[] = [];
   for (const [at, members] of byAddress.entries()) {
-    if (at % addressesPerTurn === 0) await nextTurn();
-    signal.throwIfAborted();
+    if (at % addressesPerTurn === 0) await nextTurn(signal);
     const location = await markets.locate(members[0]?.row ?? {});
     if (location.kind === 'refused') {
       for (const { index } of members)

@@ -2,15 +2,14 @@ import { inTurns } from '../../lib/in-turns.ts';
 import { findGroupFaults } from '../../plan/group-faults.ts';
 import { quoteSmallGroup } from '../../plan/small-group.ts';
 import type { GroupQuote } from '../../plan/types.ts';
-import { problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import type { components } from '../../routes/generated/types.ts';
 import type { Context } from '../context.ts';
 import { GroupMarkets } from '../groups/group-markets.ts';
 import { quoteIchra } from '../groups/quote-ichra.ts';
 import { acquireSlot } from '../limits.ts';
+import { askForPlace, refuse } from '../quoting.ts';
 import { decodeChangeToken } from '../revision-names.ts';
-import { askForPlace } from './create-quote.ts';
 import { chooseOrg } from './markets.ts';
 
 /** `POST /v1/group-quotes`. The engines learn only the counties and the year. */
@@ -18,24 +17,17 @@ export const createGroupQuote: Handlers<Context>['createGroupQuote'] = async (re
   const { body, headers, principal, signal } = request;
   const org = chooseOrg(context, principal, body.org);
   const errors = findGroupFaults(body);
-  if (errors.length > 0)
-    return problem('invalid-body', { detail: 'Fix the problems listed in `errors`.', errors });
+  if (errors.length > 0) return refuse(errors);
 
   using _slot = acquireSlot(context, 'searches', request);
   const reader = await context.markets.open(org, decodeChangeToken(headers['change-token']));
   const markets = new GroupMarkets(reader, org, body.planYear ?? Number(body.effectiveDate?.slice(0, 4)));
-  try {
-    if (body.kind === 'ichra') return answer(await quoteIchra(body, markets, signal));
-    const place = await markets.locate(body);
-    if (place.kind !== 'found') return askForPlace(place);
-    const people = body.employees.reduce((sum, each) => sum + (each.people?.length ?? 0), 0);
-    const market = await markets.charge(place, people);
-    return answer(await inTurns(quoteSmallGroup(body, market, place), signal));
-  } catch (error) {
-    if (!signal.aborted) throw error;
-    // Nobody reads this. It only keeps the disconnect from being logged as an unexpected error.
-    return problem('malformed-body', { detail: 'The client has disconnected.' });
-  }
+  if (body.kind === 'ichra') return answer(await quoteIchra(body, markets, signal));
+  const place = await markets.locate(body);
+  if (place.kind !== 'found') return askForPlace(place);
+  const people = body.employees.reduce((sum, each) => sum + (each.people?.length ?? 0), 0);
+  const market = await markets.charge(place, people);
+  return answer(await inTurns(quoteSmallGroup(body, market, place), signal));
 };
 
 function answer(quote: GroupQuote) {

@@ -1,24 +1,19 @@
-import { Failure } from '../../lib/failure.ts';
 import type { MarketReader } from '../../markets/market-reader.ts';
 import { noYear } from '../../markets/sale.ts';
-import { type Location, locate } from '../../places/locate.ts';
+import { locate } from '../../places/locate.ts';
 import { parseObjectId } from '../../plan/id.ts';
-import type { Market } from '../../plan/market.ts';
 import { isOfKind, quote } from '../../plan/quote.ts';
 import { findQuoteFaults } from '../../plan/quote-faults.ts';
 import { listPreviousPlans, renew } from '../../plan/renewal.ts';
 import type { QuoteRequest, Renewal } from '../../plan/types.ts';
-import { problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import type { components } from '../../routes/generated/types.ts';
-import type { MarketName } from '../../store/markets.ts';
 import type { Context } from '../context.ts';
 import { acquireSlot } from '../limits.ts';
+import { askForPlace, confirmPlace, readMarket, refuse } from '../quoting.ts';
 import { decodeChangeToken } from '../revision-names.ts';
 import { chooseOrg } from './markets.ts';
 
-/** Counts each variant. A large county has about 200 plans a year, in up to seven variants. */
-const maxPlans = 3_000;
 /** Each year that is tried as the default loads its plans. */
 const maxYearsTried = 3;
 
@@ -35,12 +30,7 @@ export const createQuote: Handlers<Context>['createQuote'] = async (request, con
   const markets = await context.markets.open(org, token, () => acquireSlot(context, 'searches', request));
   const planYear = findStatedYear(body) ?? (await findDefaultYear(markets, guess.county, body));
 
-  // The Census Bureau's counties of a ZIP code are stored by state and year, which only the first guess tells.
-  const counties =
-    body.zipCode === undefined
-      ? undefined
-      : await markets.countiesOf({ org, state: guess.state, planYear }, body.zipCode);
-  const place = counties === undefined ? guess : await locate(body, counties);
+  const place = await confirmPlace(markets, { org, planYear }, body, guess);
   if (place.kind !== 'found') return askForPlace(place);
 
   const { state, county } = place;
@@ -62,9 +52,6 @@ export const createQuote: Handlers<Context>['createQuote'] = async (request, con
   return { status: 200, headers: { 'cache-control': 'no-store' }, body: answer };
 };
 
-const refuse = (errors: { pointer: string; detail: string }[]) =>
-  problem('invalid-body', { detail: 'Fix the problems listed in `errors`.', errors });
-
 function findStatedYear({ effectiveDate, planYear, currentPlan = '' }: QuoteRequest): number | undefined {
   if (effectiveDate !== undefined) return Number(effectiveDate.slice(0, 4));
   const currentYear = parseObjectId(currentPlan)?.planYear;
@@ -85,26 +72,4 @@ async function findDefaultYear(
     if (cards.every(({ plan }) => plan.isFictional)) fictionalYear ??= year;
   }
   return fictionalYear ?? years[0] ?? new Date().getUTCFullYear();
-}
-
-/** @throws {Failure} */
-async function readMarket(markets: MarketReader, name: MarketName, county: string): Promise<Market> {
-  const market = await markets.market(name, county);
-  if (market.cards.length <= maxPlans) return market;
-  throw new Failure(
-    'invalid-body',
-    `This county has more than 3,000 plan variants in ${name.planYear}, which is too many to quote.`,
-  );
-}
-
-export function askForPlace(location: Exclude<Location, { kind: 'found' }>) {
-  const { detail } = location;
-  if (location.kind === 'refused') {
-    return problem('invalid-body', { detail, errors: [{ pointer: `/${location.property}`, detail }] });
-  }
-  return problem('invalid-body', {
-    detail,
-    errors: [{ pointer: '/county', detail }],
-    counties: [...location.counties],
-  });
 }

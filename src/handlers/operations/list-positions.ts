@@ -38,20 +38,13 @@ export const listPositions: Handlers<Context>['listPositions'] = async (request,
   const metal = metalLevel === undefined ? undefined : toMetal(metalLevel);
   const isWanted = (each: string) => each.startsWith(county ?? fips);
   const choice = { state, market, quarter, age, exchange, metal, isWanted };
-  const positions = await run(findPositions(choice, current, previous, crosswalk), signal);
+  const positions = await inTurns(findPositions(choice, current, previous, crosswalk), signal);
   if (positions === undefined)
     throw malformed(
       'This market has too many plans and places to compare at once. Add metalLevel or county.',
     );
-  return { status: 200, headers: {}, body: new Json(await run(serialize(positions), signal)) };
+  return { status: 200, headers: {}, body: new Json(await inTurns(serialize(positions), signal)) };
 };
-
-/** A disconnect ends the work, and is no unexpected error. */
-function run<Result>(steps: Iterator<void, Result>, signal: AbortSignal): Promise<Result> {
-  return inTurns(steps, signal).catch((error: unknown) => {
-    throw signal.aborted ? malformed('The client has disconnected.') : error;
-  });
-}
 
 /** Checking and serializing megabytes in one step would delay other requests. */
 function* serialize({ items, ...rest }: MarketPositions): Generator<void, string> {
