@@ -85,11 +85,18 @@ function Document(
   const leftOut = services.length - maxServices;
   const zipCode = query.get('zipCode');
   const place = quote && [quote.countyName, zipCode].filter(Boolean).join(' ');
+  const shopper = readShopper(query);
+  const covered = shopper.people.filter((_, index) => quote?.people[index]?.isQuoted).map(({ age }) => age);
+  // The current plan's own caveat has last year's ages.
+  const renewalNotes = (renewal?.notes ?? [])
+    .filter(({ code }) => code !== 'year-younger')
+    .map(({ text }) => text);
   const about = {
     'Prepared for': client,
     'Prepared by': broker,
     Date: new Date().toLocaleDateString('en-US', { dateStyle: 'long' }),
-    Household: place && describeShopper(readShopper(query), place),
+    Household: place && describeShopper(shopper, place),
+    'Ages covered': covered.length < shopper.people.length ? covered.join(', ') : '',
   };
   return (
     <article class="proposal" aria-labelledby="proposal">
@@ -147,12 +154,7 @@ function Document(
       </p>
       {quote !== undefined && (
         <footer>
-          {[
-            ...(renewal?.notes.filter(({ code }) => code === 'different-people').map(({ text }) => text) ??
-              []),
-            ...listCaveats(plans),
-            ...listAssumptions(query, quote),
-          ].join(' ')}
+          {[...new Set([...renewalNotes, ...listCaveats(plans), ...listAssumptions(query, quote)])].join(' ')}
           <p>
             <b>{quote.disclaimer}</b>
           </p>

@@ -9,6 +9,7 @@ const crosswalk = toCrosswalk([
   { from: 'B', to: 'county', counties: ['48339'], zipCodes: ['77301', '77304'] },
   { from: 'C', counties: ['48201'] },
   { from: 'C', to: 'rescue', counties: ['48201'] },
+  { from: 'F', to: 'F', counties: ['48339'], zipCodes: ['77301'] },
   { from: 'D', to: 'one' },
   { from: 'D', to: 'another' },
 ]);
@@ -19,7 +20,8 @@ test.each([
   ['a ZIP code before its county', 'A', '48339', '77301', 'zip'],
   ['the rest of that county', 'A', '48339', '77380', 'county'],
   ['a divided county', 'A', '48339', undefined, 'needs-zip-code'],
-  ['a county whose ZIP codes agree', 'B', '48339', undefined, 'county'],
+  ['a county with rows for only some ZIP codes', 'B', '48339', undefined, 'needs-zip-code'],
+  ['a county whose ZIP codes agree', 'F', '48339', undefined, 'F'],
   ['a row without a successor', 'A', '48113', undefined, 'ended'],
   ['a successor before a row without one', 'C', '48201', undefined, 'rescue'],
   ['rows that disagree', 'D', '48201', undefined, 'ambiguous'],

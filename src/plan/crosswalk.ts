@@ -16,14 +16,13 @@ export function toPlanId({ objectId, kind }: Pick<PlanCard, 'objectId' | 'kind'>
   return kind.variant === undefined ? (parseObjectId(objectId)?.id ?? objectId) : kind.standardId;
 }
 
-export type Successor =
-  | {
-      readonly kind: 'plan';
-      readonly planId: string;
-      /** The plan for members who have become too old for the other, such as a catastrophic plan. */
-      readonly ageOffPlanId?: string | undefined;
-    }
-  | { readonly kind: 'ended' | 'needs-zip-code' | 'ambiguous' };
+export type Successor = {
+  /** The plan for members who have become too old for theirs, such as a catastrophic plan. */
+  readonly ageOffPlanId?: string | undefined;
+} & (
+  | { readonly kind: 'plan'; readonly planId: string }
+  | { readonly kind: 'ended' | 'needs-zip-code' | 'ambiguous' }
+);
 
 /** Without a row for the place, the successor is the plan with the same id, which may not exist. */
 export function findSuccessor(crosswalk: Crosswalk, planId: string, { county, zipCode }: Place): Successor {
@@ -34,7 +33,7 @@ export function findSuccessor(crosswalk: Crosswalk, planId: string, { county, zi
   const forCounty = forAll.filter(({ counties }) => counties !== undefined);
   const elsewhere = forCounty.length > 0 ? forCounty : forAll;
   if (zipCode === undefined && forParts.length > 0) {
-    const rows = [...forParts, ...elsewhere];
+    const rows = [...forParts, ...(elsewhere.length > 0 ? elsewhere : [{ from: planId, to: planId }])];
     return new Set(rows.map(({ to }) => to)).size > 1 ? { kind: 'needs-zip-code' } : choose(planId, rows);
   }
   const forZipCode = forParts.filter(({ zipCodes }) => zipCodes?.some((each) => each === zipCode));
@@ -46,7 +45,8 @@ function choose(planId: string, rows: readonly Row[]): Successor {
   if (rows.length === 0) return { kind: 'plan', planId };
   const moves = rows.filter(({ to }) => to !== undefined);
   const [first] = moves;
-  if (first?.to === undefined) return { kind: 'ended' };
+  const ageOffPlanId = rows.find(({ ageOffTo }) => ageOffTo !== undefined)?.ageOffTo;
+  if (first?.to === undefined) return { kind: 'ended', ageOffPlanId };
   if (moves.some(({ to }) => to !== first.to)) return { kind: 'ambiguous' };
-  return { kind: 'plan', planId: first.to, ageOffPlanId: first.ageOffTo };
+  return { kind: 'plan', planId: first.to, ageOffPlanId };
 }

@@ -2,7 +2,7 @@ import { isAtMost, type Means } from './contribution.ts';
 import { childLimits, findAdultLimit, stateProgramLimits } from './law.ts';
 import type { Program } from './types.ts';
 
-const medicareAge = 65;
+export const medicareAge = 65;
 /** CHIP and pediatric dental benefits end at this age. */
 export const pediatricAgeLimit = 19;
 

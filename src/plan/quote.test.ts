@@ -253,3 +253,11 @@ describe('the list', () => {
     fc.assert(property, { seed: 57, numRuns: 200 });
   });
 });
+
+test('says when it prices several families as one, or assumes the first quarter', () => {
+  const codes = (request) => ask(plans, request).assumptions.map(({ code }) => code);
+  expect(codes({ people: [50, 48, 30] })).toContain('one-family');
+  expect(codes({ people: [50, 48, 25] })).not.toContain('one-family');
+  expect(codes({ market: 'small-group' })).toContain('first-quarter');
+  expect(codes({ market: 'small-group', effectiveDate: '2027-07-01' })).not.toContain('first-quarter');
+});

@@ -105,6 +105,23 @@ test('a member who turns 30 moves from a catastrophic plan to its age-off plan',
   });
 });
 
+test('the age-off plan counts also if the catastrophic plan ends', () => {
+  const rows = [{ from: young, ageOffTo: second }];
+  const statuses = [29, 30].map((age) => ask(toId(young), { ages: [age] }, { rows }).status);
+  expect(statuses).toEqual(['ended', 'other-plan']);
+});
+
+test.each([
+  ['turns-26', current, { ages: [55, 26] }],
+  ['turns-65', current, { ages: [65] }],
+  ['no-credit', current, { income: 200_000 }],
+  ['other-variant', toId(`${first}-05`), { income: 50_000 }],
+  ['different-people', current, { people: [{ age: 65, program: 'medicare' }, { age: 60 }] }],
+])('notes %s', (code, currentPlan, request) => {
+  expect(codes(ask(currentPlan, request))).toEqual(expect.arrayContaining([code, 'year-younger']));
+  expect(codes(ask(current, { ages: [28, 26], income: 60_000 }))).not.toContain(code);
+});
+
 test('an unknown credit leaves the net premium out, in either year', () => {
   const undeclared = (year) => ({ ...makeMarket(makeYear(year), year), declared: undefined });
   const known = (renewal) => [renewal.previous, renewal].map((each) => each.netPremium !== undefined);

@@ -1,7 +1,6 @@
 /** What becomes of a household's current plan in the quoted year, and what it pays in both years. */
-import type { Assistance } from './assistance.ts';
 import { type Crosswalk, findSuccessor, toPlanId } from './crosswalk.ts';
-import { priceCard } from './eligibility.ts';
+import { isOfferedTo, priceCard } from './eligibility.ts';
 import { withoutMixing } from './fictional.ts';
 import { toHousehold } from './household.ts';
 import { parseObjectId, withoutVariant } from './id.ts';
@@ -9,12 +8,19 @@ import { law as currentLaw, type Law } from './law.ts';
 import { type Market, oncePerMarket } from './market.ts';
 import { fromCents } from './money.ts';
 import { findOffers, type LeftOut, type Offer } from './offers.ts';
-import type { Place } from './premium.ts';
 import { findQuoteAssistance, isOfKind } from './quote.ts';
-import { listNotes, netPremium } from './quote-item.ts';
+import { netPremium } from './quote-item.ts';
 import { toSubsidy } from './quote-subsidy.ts';
 import type { PlanCard, RateCard } from './rate-card.ts';
-import type { Note, Quote, QuoteRequest, Renewal } from './types.ts';
+import {
+  describeRenewal,
+  knowsCredit,
+  noteHousehold,
+  noteVariant,
+  noteYear,
+  type Year,
+} from './renewal-notes.ts';
+import type { Quote, QuoteRequest, Renewal } from './types.ts';
 import { toYearEarlier } from './year-earlier.ts';
 
 /** One county in the quoted year and in the year before. */
@@ -23,16 +29,6 @@ export interface RenewalMarkets {
   readonly now: Market;
   readonly before: Market;
   readonly crosswalk: Crosswalk;
-}
-
-/** A household in one of the two years. */
-interface Year {
-  readonly request: QuoteRequest;
-  readonly market: Market;
-  readonly place: Place;
-  readonly assistance: Assistance;
-  /** False if they may have a credit, but its amount is unknown. */
-  readonly isCreditKnown: boolean;
 }
 
 /**
@@ -66,7 +62,7 @@ export function renew(
   const { credit, silverVariant } = before.assistance;
   return {
     status,
-    detail: describe(status, current.plan, plan, now.market.planYear),
+    detail: describeRenewal(status, current.plan, plan, now.market.planYear),
     ...(plan && { ...toNames(plan), ...toPrices(offer, now) }),
     previous: {
       planYear: before.market.planYear,
@@ -76,6 +72,7 @@ export function renew(
     },
     notes: [
       ...noteYear(previous, before),
+      ...noteVariant(current.plan, before),
       ...(offer ? noteYear(offer, now) : []),
       ...noteHousehold(before, now),
     ],
@@ -145,14 +142,22 @@ function findNextPlan(
   crosswalk: Crosswalk,
 ): { status: Renewal['status']; plan?: PlanCard; offer?: Offer } {
   const successor = findSuccessor(crosswalk, toPlanId(current), now.place);
-  if (successor.kind !== 'plan') return { status: successor.kind };
-  const findCards = (id: string | undefined) => now.market.cards.filter(({ plan }) => toPlanId(plan) === id);
-  const cards = findCards(successor.planId);
+  const { request, market, assistance } = now;
+  const household = toHousehold(assistance.enrollees);
+  const hasAgedOff = !isOfferedTo(
+    current,
+    household,
+    { county: market.county },
+    request.hasCatastrophicExemption,
+  );
+  let planId = hasAgedOff ? successor.ageOffPlanId : undefined;
+  if (planId === undefined) {
+    if (successor.kind !== 'plan') return { status: successor.kind };
+    planId = successor.planId;
+  }
+  const cards = market.cards.filter(({ plan }) => toPlanId(plan) === planId);
   if (cards.length === 0) return { status: 'not-stored' };
-  const isOffExchange = current.kind.variant === '00' || now.request.exchange === 'off';
-  const found =
-    offerOneOf(cards, now, isOffExchange) ??
-    offerOneOf(findCards(successor.ageOffPlanId), now, isOffExchange);
+  const found = offerOneOf(cards, now, current.kind.variant === '00' || request.exchange === 'off');
   if (found === undefined) return { status: 'not-offered' };
   const { plan } = found;
   if ('reason' in found) {
@@ -170,71 +175,9 @@ function compareIds(before: string, now: string): Renewal['status'] {
 
 const toNames = ({ objectId, planName, issuer }: PlanCard) => ({ objectId, planName, issuer });
 
-function knowsCredit(offer: Offer, { isCreditKnown }: Year): boolean {
-  return !offer.canGetCredit || (isCreditKnown && !(offer.lacksEhbShare && offer.credit === 0));
-}
-
 function toPrices(offer: Offer | undefined, year: Year) {
   if (offer === undefined) return {};
   const premium = fromCents(offer.premium);
   if (!knowsCredit(offer, year)) return { premium };
   return { premium, credit: fromCents(offer.credit), netPremium: fromCents(netPremium(offer)) };
-}
-
-function describe(
-  status: Renewal['status'],
-  current: PlanCard,
-  next: PlanCard | undefined,
-  year: number,
-): string {
-  const name = current.planName ?? toPlanId(current);
-  const nextName = next && (next.planName ?? toPlanId(next));
-  const details: Record<Renewal['status'], string> = {
-    'same-plan': `${name} continues in ${year}${nextName === name ? '' : ` as ${nextName}`}.`,
-    'other-plan': `In ${year}, ${nextName} replaces ${nextName === name ? 'your plan of the same name' : name}.`,
-    'other-insurer': `In ${year}, ${nextName} from another insurer replaces ${name}. Check that your doctors and drugs are covered.`,
-    ended: `${name} ends where you live, and no plan replaces it. Choose a new plan for ${year}.`,
-    'not-stored': `No ${year} successor to ${name} is stored here. That does not mean the plan ends: check your renewal notice.`,
-    ambiguous: `More than one ${year} plan is listed as the successor to ${name}. Check your renewal notice.`,
-    'needs-zip-code': `What happens to ${name} in ${year} differs within this county. Add your ZIP code.`,
-    'not-offered': `The ${year} successor to ${name} is not offered to your household, for example because of an age limit. Check your renewal notice, or choose a new plan.`,
-    'unknown-premium': `${name} renews as ${nextName}, but its ${year} premium for your household is unknown.`,
-  };
-  return details[status];
-}
-
-function noteYear(offer: Offer | undefined, year: Year): Note[] {
-  const { planYear } = year.market;
-  if (offer === undefined) {
-    const text = `Your ${planYear} premium is unknown, because no stored rate fits your household and address in that year.`;
-    return [{ code: 'unknown-premium', text }];
-  }
-  if (!knowsCredit(offer, year)) {
-    const text = `Your ${planYear} tax credit cannot be calculated, so only the premium before the credit is known.`;
-    return [{ code: 'unknown-credit', text }];
-  }
-  const notes = (listNotes(offer, undefined) ?? []).map(({ code, text }) => ({
-    code,
-    text: `${planYear}: ${text}`,
-  }));
-  if (offer.plan.kind.variant !== '00' || !year.assistance.credit?.amount) return notes;
-  const text = `The ${planYear} plan is off-exchange, so it gets no tax credit.`;
-  return [...notes, { code: 'off-exchange', text }];
-}
-
-function noteHousehold(before: Year, now: Year): Note[] {
-  const [last, next] = [before.market.planYear, now.market.planYear];
-  const { income, previousIncome } = now.request;
-  const sameIncome = income !== undefined && previousIncome === undefined ? ', with the same income' : '';
-  const notes = [
-    {
-      code: 'year-younger',
-      text: `Amounts for ${last} assume that everyone was a year younger${sameIncome}.`,
-    },
-  ];
-  const agesBefore = before.assistance.enrollees.map(({ age }) => age);
-  const agesNow = now.assistance.enrollees.map(({ age }) => age);
-  if (agesBefore.length === 0 || agesBefore.map((age) => age + 1).join() === agesNow.join()) return notes;
-  const text = `The premiums cover different people, because of a birth or a public program such as Medicare. Ages in ${last}: ${agesBefore.join(', ')}. In ${next}: ${agesNow.join(', ')}.`;
-  return [...notes, { code: 'different-people', text }];
 }

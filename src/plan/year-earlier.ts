@@ -1,4 +1,5 @@
-import type { QuoteRequest } from './types.ts';
+import { medicareAge } from './programs.ts';
+import type { QuotePerson, QuoteRequest } from './types.ts';
 
 /**
  * Returns the request of the same household a year earlier. Everyone is a year younger, and a child of 0 is not born yet,
@@ -7,9 +8,7 @@ import type { QuoteRequest } from './types.ts';
 export function toYearEarlier(request: QuoteRequest): QuoteRequest {
   const { benchmark, credit, currentPlan, previousIncome, ...kept } = request;
   const { planYear, effectiveDate, householdSize } = request;
-  const people = request.people
-    .filter(({ age }) => age > 0)
-    .map((person) => ({ ...person, age: person.age - 1 }));
+  const people = request.people.filter(({ age }) => age > 0).map(toYounger);
   const newborns = request.people.length - people.length;
   return {
     ...kept,
@@ -21,6 +20,11 @@ export function toYearEarlier(request: QuoteRequest): QuoteRequest {
     // They have bought their plan, so they had whatever exemption it needed.
     hasCatastrophicExemption: true,
   };
+}
+
+function toYounger({ age, program, ...person }: QuotePerson): QuotePerson {
+  const isNewToMedicare = program === 'medicare' && age === medicareAge;
+  return { ...person, age: age - 1, ...(program !== undefined && !isNewToMedicare && { program }) };
 }
 
 const toDayYearEarlier = (day: string): string =>

@@ -8,7 +8,7 @@ import { describeShopper, readShopper } from './shopper.ts';
 export function FictionalNote({ plans }: { readonly plans: readonly Plan[] }) {
   const isFictional = plans.some(({ attributes }) => isYes(attributes?.['fictional']));
   return isFictional ? (
-    <p class="note banner">Fictional example plans, with made-up prices. Nobody can buy them.</p>
+    <p class="note banner">Fictional example plans, with made-up prices. They are not for sale.</p>
   ) : null;
 }
 
