@@ -20,7 +20,7 @@ test('sends plans of an organisation with more than 1 000 pending ones to the bu
 });
 
 test('counts fewer pending plans as a backlog if they are larger', () => {
-  expect([group([32_768], 64), group([32_768], 65)]).toEqual([[['quick', [32_768]]], [['bulk', [32_768]]]]);
+  expect([group([32_768], 16), group([32_768], 17)]).toEqual([[['quick', [32_768]]], [['bulk', [32_768]]]]);
 });
 
 test('limits a batch to 100 changes', () => {

@@ -45,8 +45,8 @@ const retireAfterMs = 3_600_000;
 const maxBackoffMs = 2_000;
 /** Maximum number of pending plans with which an organisation may use the quick lane. */
 const maxQuickPending = 1_000;
-/** The same limit in bytes, assuming that they are as large as the announced plan. That is about a second of indexing. */
-const maxQuickPendingBytes = 2_097_152;
+/** The same limit in bytes, assuming that they are as large as the announced plan. */
+const maxQuickPendingBytes = 524_288;
 /** Maximum total size of the bodies of the plans in one message. A larger plan gets a message of its own. */
 const maxBatchBytes = 1_048_576;
 
