@@ -41,8 +41,7 @@ export async function findPlans(
   take: (id: string, planYear: number) => void,
 ): Promise<void> {
   const { store, search, org, changed, unindexed } = source;
-  const ids = await readUnindexed(store, org);
-  unindexed.keepOnly(ids);
+  const ids = await unindexed.listIds(() => readUnindexed(store, org), changed);
   const unread = [...ids].filter((id) => !unindexed.has(id));
   await readPlans(source, unread, (id, plan) => unindexed.set(id, toSale(plan)));
 

@@ -88,7 +88,7 @@ export class Holding {
   }
 
   apply(change: Change): void {
-    this.#unindexed.delete(change.id);
+    this.#unindexed.noteChange(change.id);
     for (const { entry, changed } of this.#loads) {
       changed.add(change.id);
       entry.apply(change);

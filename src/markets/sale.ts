@@ -25,10 +25,20 @@ export const isSoldIn = (sale: Sale | undefined, county: string): sale is Sale =
 export const isSoldInState = ({ counties }: Sale, fips: string): boolean =>
   counties.startsWith(fips) || counties.includes(`,${fips}`);
 
-/** Sales by plan id, with an estimate of their memory. */
+/** A shorter list of unindexed plans is read again for each load. Reading 20,000 ids takes a quarter of a second. */
+const minKeptIds = 1_000;
+/** A repair makes a plan pending without a change in the stream, so a kept list would lack it. */
+const keepIdsMs = 10_000;
+
+/** The plans that the index may lack and their sales, with an estimate of their memory. */
 export class Sales {
   readonly #sales = new Map<string, Sale | undefined>();
-  bytes = 0;
+  #kept: { readonly ids: Set<string>; readonly untilMs: number } | undefined;
+  #saleBytes = 0;
+
+  get bytes(): number {
+    return this.#saleBytes + 32 * (this.#kept?.ids.size ?? 0);
+  }
 
   has(id: string): boolean {
     return this.#sales.has(id);
@@ -41,16 +51,41 @@ export class Sales {
   set(id: string, sale: Sale | undefined): void {
     this.delete(id);
     this.#sales.set(id, sale);
-    this.bytes += measure(id, sale);
+    this.#saleBytes += measure(id, sale);
   }
 
   delete(id: string): void {
-    if (this.#sales.has(id)) this.bytes -= measure(id, this.#sales.get(id));
+    if (this.#sales.has(id)) this.#saleBytes -= measure(id, this.#sales.get(id));
     this.#sales.delete(id);
   }
 
-  keepOnly(ids: ReadonlySet<string>): void {
+  noteChange(id: string): void {
+    this.delete(id);
+    this.#listKept()?.add(id);
+  }
+
+  /**
+   * Returns ids that include every plan whose changes the index may lack. A long list is kept for a few seconds, and
+   * grows with `noteChange`.
+   *
+   * @param changed the plans that the tail delivers while `read` runs
+   */
+  async listIds(
+    read: () => Promise<Set<string>>,
+    changed: ReadonlySet<string>,
+  ): Promise<ReadonlySet<string>> {
+    const kept = this.#listKept();
+    if (kept !== undefined) return kept;
+    const ids = await read();
     for (const id of this.#sales.keys()) if (!ids.has(id)) this.delete(id);
+    if (ids.size >= minKeptIds)
+      this.#kept = { ids: ids.union(changed), untilMs: performance.now() + keepIdsMs };
+    return ids;
+  }
+
+  #listKept(): Set<string> | undefined {
+    if (this.#kept !== undefined && performance.now() > this.#kept.untilMs) this.#kept = undefined;
+    return this.#kept?.ids;
   }
 }
 
