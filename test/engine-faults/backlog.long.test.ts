@@ -66,7 +66,7 @@ test('replicas come back if a frozen process drops them after the backlog', asyn
   });
   await until('the process is frozen', waitMs, async () => isStopped(late.pid));
   await release();
-  await planbase.replace('search-consumer', dropping);
+  await planbase.replace('search-consumer');
   await planbase.untilAtRest();
   late.signal('SIGCONT');
   await until('it has dropped the replicas', waitMs, async () =>
