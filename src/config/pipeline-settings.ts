@@ -128,6 +128,12 @@ export const indexSettings = {
     0,
     'Number of pending plans at which the search index drops its replicas until the backlog ends; 0 means never. If a node is lost meanwhile, searches and quotes fail until it returns or, after 30 seconds, a new index starts filling from Redis',
   ),
+  burstBytesPerS: setting(
+    'BURST_BYTES_PER_S',
+    integer(0, 1_099_511_627_776),
+    0,
+    'Rate of plan writes above which the bulk lane and rebuilds wait and the history slows down, so that an import is stored sooner; 0 means never. Useful only if Elasticsearch shares its CPUs with Redis and the API',
+  ),
   antiEntropyMs: setting(
     'ANTI_ENTROPY_MS',
     integer(100, 3_600_000),
