@@ -23,5 +23,6 @@ test('during a burst, small plans become searchable, and large ones when it is o
   } finally {
     clearInterval(burst);
   }
-  await planbase.expectProjected([large]);
+  await planbase.untilAtRest();
+  expect(await planbase.indexing(large.objectId)).toBe('searchable');
 });
