@@ -5,7 +5,7 @@ import { type Address, type Location, locate } from '../../places/locate.ts';
 import type { Market } from '../../plan/market.ts';
 import { confirmPlace, readMarket } from '../quoting.ts';
 
-/** People times plan variants, over all counties. 5,000 families of five in the largest real county need about half. */
+/** People times plan variants, over all counties. */
 const maxWork = 50_000_000;
 
 /** The places and markets of one group quote. */

@@ -114,11 +114,15 @@ export class CensusRow {
     return this.refuse('relationship', 'could be the subscriber or a spouse: write EE or SP');
   }
 
-  /** Whether the person is not offered coverage on the effective date. */
+  /** Whether the employee is not offered coverage on the effective date. */
   get hasLeft(): boolean {
+    const [isActive, status] = [this.#row.read('active', readYesNo), this.#row.read('status', readStatus)];
+    if (isActive === false || status === 'left') return true;
     const end = this.#row.read('endDate', readDay);
-    if (end !== undefined && end < this.table.day) return true;
-    return this.#row.read('active', readYesNo) === false || this.#row.read('status', readStatus) === 'left';
+    if (end === undefined || end >= this.table.day) return false;
+    if (isActive === undefined && status === undefined) return true;
+    this.refuse('endDate', 'is before the effective date, but the employee is active: clear one of the two');
+    return false;
   }
 
   readCoverage(): Coverage {

@@ -65,7 +65,7 @@ export function toColumn(header: string): string | undefined {
   // Each member of a family has their own, so these link nobody.
   if (/^(?:member(?:id|number|ssn)|ssn|socialsecuritynumber|number|no|num)$/.test(plain)) return undefined;
   const bare = plain.replace(owner, '');
-  const own = findName(squash(remark) + bare) ?? findName(bare);
+  const own = findName(squash(remark) + bare) ?? findName(bare) ?? findName(plain);
   if (own !== undefined) return own;
   const [, who, before, ending = '', after] = relative.exec(plain) ?? [];
   const name = findName(ending);

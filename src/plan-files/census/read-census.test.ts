@@ -124,7 +124,7 @@ test('finds dependents in a second sheet, and refuses employees in two', async (
 
 test('leaves out who waives, has left, or is not in the coverage tier', async () => {
   const census = await read([
-    'Rel,Age,Medical Coverage,Status',
+    'Rel,Age,Medical Coverage,Employment Status',
     'EE,,Waived,',
     'CH,5,,',
     'EE,50,EE,Terminated',
@@ -164,12 +164,14 @@ test.each([
     ['Name,Rel,DOB', 'A,EE,1/1/80', 'B,CH,1/1/20', 'B,CH,1/1/20'],
     'row 4, Rel: "CH" lists a dependent for the second',
   ],
+  [['Status,Term Date,Age', 'Active,1/1/2020,40'], 'row 2, Term Date: "1/1/2020" is before'],
+  [['Status,Rel,Age', 'Active,EE,40', 'Retired,SP,66'], 'row 3, Rel: "SP" has a status'],
   [['Name,Status,Age', 'A,Furloughed,40'], 'row 2, Status: "Furloughed"'],
   [['Name,# of Children,Age', 'A,3,40'], '# of Children: this column is not understood'],
   [['Name,Spouse Name,Age,Spouse DOB', 'A,B,40,'], 'row 2, Spouse DOB: is empty'],
   [['Name,Rel,Age', 'Maria de la Cruz,,'], 'row 2, Age: is empty'],
 ])('names what could make a premium wrong in %j', async (lines, problem) => {
-  const last = lines[0].includes('Rel') && lines[1].includes('EE') ? '9,EE,' : '9,,';
+  const last = lines[0].includes('Rel') && lines[1].includes('EE') ? ',EE,' : ',,';
   const { problems } = await read([...lines, last + (lines[0].endsWith('Rel,DOB') ? '1/1/90' : '30')]);
   expect(problems[0]).toContain(problem);
 });

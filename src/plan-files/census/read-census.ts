@@ -155,14 +155,13 @@ function readDependents(
   const members = row.readRelatives().filter(({ relationship }) => isCovered(relationship));
   const seen = new Set<string>();
   for (const { row: own, relationship } of dependents) {
-    if (
-      relationship === undefined ||
-      own.hasLeft ||
-      own.readCoverage() === 'waived' ||
-      !isCovered(relationship)
-    )
-      continue;
-    const person = own.identify(relationship);
+    if (relationship === undefined || own.readCoverage() === 'waived' || !isCovered(relationship)) continue;
+    // A spouse may be retired and still enroll.
+    if (own.hasLeft)
+      own.refuse('relationship', 'has a status that may end their coverage: clear it, or remove the row');
+    // Twins look alike in rows that have only the employee's name.
+    const isNamed = own.name !== row.name || own.table.hasDependentColumns;
+    const person = isNamed ? own.identify(relationship) : undefined;
     if (person !== undefined && seen.has(person))
       own.refuse('relationship', 'lists a dependent for the second time');
     if (person !== undefined) seen.add(person);
