@@ -20,7 +20,7 @@ test('signs in, and returns to the link that was opened, with its income', async
   await open('county=48201&age=40&planYear=2026&metalLevel=Silver#income=30000');
   await signIn(page, org);
   await heading('2 plans').waitFor();
-  await page.getByText('Age 40 · $30,000 a year').first().waitFor();
+  await page.getByText('Age 40 · Income $30,000').first().waitFor();
   await page.getByText('The benchmark premium is unknown').waitFor();
 });
 
