@@ -10,6 +10,11 @@ import { TimeLeft } from './time-left.ts';
 const followEveryMs = 5_000;
 const usualStandstillMs = 60_000;
 
+interface StoredPlan {
+  readonly objectId: string;
+  readonly revision: number;
+}
+
 const format = (count: number) => count.toLocaleString('en-US');
 
 /** Follows the stored plans of an import into the search index. */
@@ -17,7 +22,7 @@ export class SearchProgress {
   readonly #api: Api;
   readonly #signal: AbortSignal;
   /** The plans that are not known to be searchable. */
-  readonly #pending: { readonly objectId: string; readonly revision: number }[] = [];
+  #pending: StoredPlan[] = [];
   /** Includes the plans that were stored before an interruption. */
   stored = 0;
   /** The `Change-Token` that covers the import, once it is complete. */
@@ -66,7 +71,7 @@ export class SearchProgress {
       );
     } catch (error) {
       if (!(error instanceof CliError)) throw error;
-      bar.say(`The progress of search is unknown: ${error.message}`);
+      bar.say(`Could not check whether search has caught up: ${error.message}`);
     }
   }
 
@@ -79,7 +84,7 @@ export class SearchProgress {
       try {
         if (await this.#hasCaughtUp(bar)) return true;
         await this.#update();
-        reason = 'GET /v1/pipeline shows an operator why.';
+        reason = 'An operator can see why with GET /v1/pipeline.';
       } catch (error) {
         if (!(error instanceof CliError)) throw error;
         reason = error.message;
@@ -89,7 +94,7 @@ export class SearchProgress {
       bar.at({ done, total: this.stored, text: this.describe(timeLeft.describe(done, this.stored)) });
       await delay(1_000, this.#signal);
     } while (performance.now() - last.atMs < maxStandstillMs);
-    bar.say(`Stopped waiting, because search makes no progress (${this.describe()}). ${reason}`);
+    bar.say(`Stopped waiting: search has made no progress for a minute (${this.describe()}). ${reason}`);
     return false;
   }
 
@@ -103,17 +108,20 @@ export class SearchProgress {
 
   /** Plans are indexed roughly in the order of their revisions, so a bisection estimates how many are done. */
   async #update(): Promise<void> {
-    const pending = this.#pending.sort((a, b) => a.revision - b.revision);
+    const pending = this.#pending.toSorted((a, b) => a.revision - b.revision);
     let [done, end] = [0, pending.length];
     while (done < end) {
       const middle = Math.floor((done + end) / 2);
-      if (await this.#isSearchable(pending[middle])) done = middle + 1;
+      // `middle` is below the length.
+      if (await this.#isSearchable(pending[middle] as StoredPlan)) done = middle + 1;
       else end = middle;
     }
-    pending.splice(0, done);
+    // Meanwhile, plans may have been added, or removed by another update.
+    const newest = pending[done - 1]?.revision ?? 0;
+    this.#pending = this.#pending.filter(({ revision }) => revision > newest);
   }
 
-  async #isSearchable({ objectId = '', revision = 0 } = {}): Promise<boolean> {
+  async #isSearchable({ objectId, revision }: StoredPlan): Promise<boolean> {
     const response = await get(this.#api, `${toPlanPath(objectId)}/indexing`, this.#signal, [404]);
     // The plan was deleted.
     if (!response.ok) return true;

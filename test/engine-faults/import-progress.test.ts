@@ -68,5 +68,5 @@ test('a wait that gives up says how many plans are searchable', async () => {
   await store();
   const said: string[] = [];
   expect(await search.wait({ at() {}, say: (text) => said.push(text) }, 0)).toBe(false);
-  expect(said).toEqual([expect.stringContaining('makes no progress (3 stored, 2 searchable)')]);
+  expect(said).toEqual([expect.stringContaining('no progress for a minute (3 stored, 2 searchable)')]);
 });
