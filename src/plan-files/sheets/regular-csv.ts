@@ -7,6 +7,7 @@ import type { Chunks } from './decode.ts';
 const lineFeed = 0x0a;
 const quote = 0x22;
 const maxRecordBytes = 65_536;
+const maxChunkBytes = 32_768;
 
 /** Each record is decoded by itself. A cell that was cut out of a longer text would keep all of it in memory. */
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
@@ -26,7 +27,7 @@ export async function* splitRegularCsv(
     if (text === undefined) return 'irregular';
     return splitRecord(isFirst ? text.replace(/^\uFEFF/, '') : text, delimiter);
   };
-  for await (const chunk of source) {
+  for await (const chunk of toSmallChunks(source)) {
     const bytes = new Uint8Array(rest.length + chunk.length);
     bytes.set(rest);
     bytes.set(chunk, rest.length);
@@ -54,6 +55,12 @@ export async function* splitRegularCsv(
   const last = split(rest);
   // A file without a line feed is small, and may be only a byte order mark.
   yield typeof last === 'string' || isFirst ? 'irregular' : [last];
+}
+
+/** The cells of a large chunk would outlive a garbage collection, and then stay until a full one. */
+async function* toSmallChunks(source: Chunks): Chunks {
+  for await (const chunk of source)
+    for (let at = 0; at < chunk.length; at += maxChunkBytes) yield chunk.subarray(at, at + maxChunkBytes);
 }
 
 /** Returns undefined for a record that is too long, or not valid UTF-8. */
