@@ -6,7 +6,7 @@ import type { ImportOptions } from './options.ts';
 import { SearchProgress } from './search-progress.ts';
 
 export const waitOption = {
-  text: 'Also wait until the plans are searchable. Gives up after a minute without progress.',
+  text: 'Also wait until the plans are searchable, except any that the index rejects. Gives up after a minute without progress.',
 };
 
 /**
