@@ -1,9 +1,9 @@
+import { stringifyInSteps } from '../../json/stringify-in-steps.ts';
 import { Failure } from '../../lib/failure.ts';
 import { inTurns } from '../../lib/in-turns.ts';
 import { counties, fipsOfState } from '../../places/counties.ts';
 import { toMetal } from '../../plan/kind.ts';
 import { findPositions } from '../../plan/position.ts';
-import type { MarketPositions } from '../../plan/types.ts';
 import { Json } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import type { Context } from '../context.ts';
@@ -43,15 +43,5 @@ export const listPositions: Handlers<Context>['listPositions'] = async (request,
     throw malformed(
       'This market has too many plans and places to compare at once. Add metalLevel or county.',
     );
-  return { status: 200, headers: {}, body: new Json(await inTurns(serialize(positions), signal)) };
+  return { status: 200, headers: {}, body: new Json(await inTurns(stringifyInSteps(positions), signal)) };
 };
-
-/** Checking and serializing megabytes in one step would delay other requests. */
-function* serialize({ items, ...rest }: MarketPositions): Generator<void, string> {
-  const parts: string[] = [];
-  for (const item of items) {
-    parts.push(JSON.stringify(item));
-    yield;
-  }
-  return `${JSON.stringify(rest).slice(0, -1)},"items":[${parts.join(',')}]}`;
-}
