@@ -28,6 +28,12 @@ export function listAssumptions(choice: PositionChoice, findings: Findings): Not
 
   if (choice.market === 'small-group' || byReason.has('undeclared-market') || byReason.has('missing-plan'))
     add('partial-market', 'Ranks count only the stored plans, which may not be the whole market.');
+  else if (choice.exchange === 'any' || plans.some(({ kind }) => kind.metal !== 'silver')) {
+    add(
+      'partial-market',
+      'Only the on-exchange silver plans are known to be complete. Other plans are ranked among those that are stored.',
+    );
+  }
   for (const { reason, objectId } of byReason.values()) {
     const where = failures.length === benchmarks.length ? 'The' : 'In some places, the';
     const example = objectId === undefined ? '' : ` (${objectId})`;

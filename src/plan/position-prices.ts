@@ -45,7 +45,7 @@ export interface Area {
 }
 
 /** Counts each plan once for each rating area, and so each predecessor. Texas has about 10,000. */
-export const maxPositions = 50_000;
+const maxPositions = 50_000;
 
 /** Returns undefined if there are more than `maxPositions`. */
 export function* priceAreas(

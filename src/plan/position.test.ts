@@ -105,6 +105,23 @@ test('keeps the benchmarks of counties and ZIP codes apart', () => {
   ]);
 });
 
+test('counts a plan with two premiums in an area once', () => {
+  const twice = [rates(400, { counties: [harris] }), rates(450, { counties: [fortBend] })];
+  const { of } = compare([plan('A', twice), plan('B', 500)]);
+  expect(of.A.map(({ premium, rank }) => [premium, rank])).toEqual([
+    [450, 1],
+    [400, 1],
+  ]);
+  expect(of.B).toMatchObject([{ rank: 2, rankedCount: 2 }]);
+});
+
+test('takes only on-exchange silver plans for a whole market', () => {
+  const plans = [plan('A', 400), plan('B', 500, { metalLevel: 'Gold' })];
+  const isPartial = (choice) => compare(plans, choice).codes.includes('partial-market');
+  const choices = [{ metal: 'silver' }, { metal: 'gold' }, { metal: 'silver', exchange: 'any' }];
+  expect(choices.map(isPartial)).toEqual([false, true, true]);
+});
+
 test('ranks a plan with the same rates everywhere in the areas of its competitors', () => {
   const { of } = compare([plan('A', 400), plan('B', [rates(390, { ratingArea: 0 })])]);
   expect(of.B).toMatchObject([{ ratingArea: 10, rank: 1, rankedCount: 2 }]);

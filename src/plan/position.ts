@@ -30,12 +30,11 @@ export function* findPositions(
   const unrated = yield* listUnrated(request, current);
   const byPlan = new Map<PlanCard, Position[]>(unrated.map((plan) => [plan, []]));
   for (const area of areas) {
-    for (const rivals of Map.groupBy(area.sales.values(), ({ plan }) => plan.kind.metal).values()) {
-      const premiums = rivals.flatMap(({ premium }) => (typeof premium === 'number' ? premium : []));
-      premiums.sort((a, b) => a - b);
-      for (const sale of rivals) {
+    for (const sales of Map.groupBy(area.sales.values(), ({ plan }) => plan.kind.metal).values()) {
+      const rivals = toRivals(sales);
+      for (const sale of sales) {
         const positions = byPlan.get(sale.plan) ?? [];
-        positions.push(toPosition(area, sale, premiums, rivals.length - premiums.length));
+        positions.push(toPosition(area, sale, rivals));
         byPlan.set(sale.plan, positions);
         yield;
       }
@@ -82,8 +81,41 @@ function* listUnrated(choice: PositionChoice, { plans, planYear }: StateMarket):
   return [...unrated.values()].filter(({ kind }) => !rated.has(kind.standardId));
 }
 
-/** @param premiums the known ones of the plan's metal level in the area, lowest first */
-function toPosition(area: Area, sale: Sale, premiums: readonly number[], unpricedCount: number): Position {
+/** The plans of one metal level in a rating area. */
+interface Rivals {
+  /** A plan with several premiums in the area competes with its lowest. */
+  readonly premiums: ReadonlyMap<PlanCard, number>;
+  /** Those whose premium is unknown somewhere in the area. */
+  readonly unpriced: ReadonlySet<PlanCard>;
+}
+
+function toRivals(sales: readonly Sale[]): Rivals {
+  const premiums = new Map<PlanCard, number>();
+  const unpriced = new Set<PlanCard>();
+  for (const { plan, premium } of sales) {
+    if (typeof premium === 'number') premiums.set(plan, Math.min(premium, premiums.get(plan) ?? premium));
+    else unpriced.add(plan);
+  }
+  return { premiums, unpriced };
+}
+
+/** Equal premiums share the better rank. */
+function rankAmong({ premiums, unpriced }: Rivals, plan: PlanCard, premium: number) {
+  let rank = 1;
+  let lowest = premium;
+  for (const [rival, price] of premiums) {
+    if (price < premium && rival !== plan) rank += 1;
+    lowest = Math.min(lowest, price);
+  }
+  return {
+    rank,
+    rankedCount: premiums.size,
+    unpricedCount: unpriced.size - (unpriced.has(plan) ? 1 : 0),
+    aboveLowest: fromCents(premium - lowest),
+  };
+}
+
+function toPosition(area: Area, sale: Sale, rivals: Rivals): Position {
   const { plan, premium } = sale;
   const where = {
     ratingArea: area.ratingArea,
@@ -91,18 +123,10 @@ function toPosition(area: Area, sale: Sale, premiums: readonly number[], unprice
     isWholeArea: sale.localityCount === area.localityCount,
   };
   if (typeof premium !== 'number') return { ...where, noPremium: premium };
-  const [lowest = premium] = premiums;
-  const ranking = {
-    // Equal premiums share the better rank.
-    rank: premiums.indexOf(premium) + 1,
-    rankedCount: premiums.length,
-    unpricedCount,
-    aboveLowest: fromCents(premium - lowest),
-  };
   return {
     ...where,
     premium: fromCents(premium),
-    ...(plan.kind.metal !== undefined && ranking),
+    ...(plan.kind.metal !== undefined && rankAmong(rivals, plan, premium)),
     ...compareWithBenchmarks(sale, premium),
     previous: compareWithLastYear(sale, premium),
   };

@@ -23,7 +23,9 @@ export interface Locality {
 }
 
 /** Counts each plan of both years once for each locality. Texas has about 90,000. */
-export const maxPrices = 400_000;
+const maxPrices = 400_000;
+/** Scanning a plan's list of so many ZIP codes takes about as long as pricing it. */
+const zipCodesPerPrice = 100;
 
 /** Matches no ZIP code that a plan names, so only what holds for the whole county applies. */
 const restOfCounty = '';
@@ -44,20 +46,30 @@ export function* listLocalities(
     const lastYear = lastYears.get(county);
     const cards = [...market.cards, ...(lastYear?.cards ?? [])];
     const zipCodes = new Set([restOfCounty]);
-    for (const { plan, rates } of cards) {
-      const moves = crosswalk.get(toPlanId(plan)) ?? [];
-      for (const each of rates) for (const zipCode of each.zipCodes?.[county] ?? []) zipCodes.add(zipCode);
-      for (const move of moves) {
-        if (move.zipCodes === undefined || move.counties?.includes(county) === false) continue;
-        for (const zipCode of move.zipCodes) zipCodes.add(zipCode);
+    let pricesPerZipCode = cards.length;
+    for (const card of cards) {
+      for (const list of listZipCodes(card, county, crosswalk)) {
+        for (const zipCode of list) zipCodes.add(zipCode);
+        pricesPerZipCode += list.length / zipCodesPerPrice;
       }
-      if (prices + zipCodes.size * cards.length > maxPrices) return undefined;
+      if (prices + zipCodes.size * pricesPerZipCode > maxPrices) return undefined;
       yield;
     }
-    prices += zipCodes.size * cards.length;
+    prices += zipCodes.size * pricesPerZipCode;
     for (const zipCode of zipCodes) localities.push({ place: { county, zipCode }, market, lastYear });
   }
   return localities;
+}
+
+/** Returns the ZIP codes for which a plan has rates or successors of their own. */
+function listZipCodes({ plan, rates }: RateCard, county: string, crosswalk: Crosswalk) {
+  const moves = crosswalk.get(toPlanId(plan)) ?? [];
+  return [
+    ...rates.map(({ zipCodes }) => zipCodes?.[county]),
+    ...moves.map(({ zipCodes, counties }) =>
+      zipCodes && counties?.includes(county) !== false ? zipCodes : undefined,
+    ),
+  ].filter((list) => list !== undefined);
 }
 
 function* splitByCounty(

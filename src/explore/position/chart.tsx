@@ -70,10 +70,12 @@ export function PositionChart(given: {
               {best === undefined && <small>No premium</small>}
               {best !== undefined && insurer !== undefined && (
                 <span>
-                  Best <b>{best.rank}</b> of {plans.length}
+                  Best <b>{best.rank}</b> of {best.rankedCount}
                 </span>
               )}
-              {best !== undefined && insurer === undefined && <span>{toCount(plans.length, 'plan')}</span>}
+              {best !== undefined && insurer === undefined && (
+                <span>{toCount(best.rankedCount ?? 0, 'plan')}</span>
+              )}
             </li>
           );
         })}

@@ -40,8 +40,6 @@ export const listPositions: Handlers<Context>['listPositions'] = async (request,
   const choice = { state, market, quarter, age, exchange, metal, isWanted };
   const positions = await inTurns(findPositions(choice, current, previous, crosswalk), signal);
   if (positions === undefined)
-    throw malformed(
-      'This market has too many plans and places to compare at once. Add metalLevel or county.',
-    );
+    throw malformed('This market has too many plans and places to compare at once. Choose one county.');
   return { status: 200, headers: {}, body: new Json(await inTurns(stringifyInSteps(positions), signal)) };
 };
