@@ -57,6 +57,6 @@ export function listAssumptions(choice: PositionChoice, findings: Findings): Not
   if (localities.every(({ lastYear }) => lastYear === undefined))
     add('no-previous-year', "Last year's rates are not stored, so no changes are shown.");
   else if (crosswalk.size === 0)
-    add('no-crosswalk', 'No Plan ID Crosswalk is stored, so only plans that kept their id show a change.');
+    add('no-crosswalk', 'No Plan ID Crosswalk is stored, so only plans that kept their ID show a change.');
   return notes;
 }

@@ -25,6 +25,9 @@ export function PositionChart(given: {
       benchmarks: [...new Set(benchmarks.flatMap(({ premium }) => premium ?? []))],
     }))
     .filter(({ plans }) => plans.length > 0);
+  const served = new Set(
+    rows.filter(({ plan }) => plan.issuer === insurer).map(({ position }) => position?.ratingArea),
+  );
   const benchmarks = lines.flatMap((line) => line.benchmarks);
   const ticks = listTicks([...dots.map(({ premium }) => premium), ...benchmarks]);
   const [low = 0, high = 1] = [ticks[0], ticks.at(-1)];
@@ -67,7 +70,7 @@ export function PositionChart(given: {
                   <line key={mark} class="benchmark" x1={toX(mark)} x2={toX(mark)} y1="12%" y2="88%" />
                 ))}
               </svg>
-              {best === undefined && <small>No premium</small>}
+              {best === undefined && <small>{served.has(ratingArea) ? 'No rate' : 'No plans'}</small>}
               {best !== undefined && insurer !== undefined && (
                 <span>
                   Best <b>{best.rank}</b> of {best.rankedCount}

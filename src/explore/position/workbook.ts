@@ -15,7 +15,7 @@ export const method = {
   Benchmark:
     'The part of the second-lowest silver premium that pays for essential health benefits, so even its own plan can be above it. A range means that it differs among the counties or ZIP codes that the plan serves.',
   Change:
-    'At the same age, in the same places, and through the Plan ID Crosswalk if one is stored. A plan that kept its id is compared with itself, and any other with each plan that was moved into it.',
+    'At the same age, in the same places, and through the Plan ID Crosswalk if one is stored. A plan that kept its ID is compared with itself, and any other with each plan that was moved into it.',
 } as const;
 
 /** Returns last year's plan, if there is only one. */
