@@ -108,7 +108,7 @@ test('the steps from ZIP code to tax credit have the figures of a quote', async 
     `${countyName} (${county})`,
     `Rating area ${rates.ratingArea}`,
     `${subsidy.povertyPercent}% of ${toMoney(subsidy.povertyLine)}`,
-    'Both children',
+    'Both children are left out',
     toMoney(item.premium),
     `${subsidy.applicablePercentage}%, or ${toMoney(subsidy.monthlyContribution)} a month`,
     `${benchmark.planName}: ${toMoney(benchmarkPremium)} × ${benchmark.ehbShare} = ${toMoney(subsidy.benchmark)}`,
