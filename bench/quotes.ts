@@ -21,6 +21,8 @@ const family = {
   income: 75_000,
   people: [{ age: 40 }, { age: 38 }, { age: 10 }],
 };
+/** The last state has no dental plans, so only adults get a credit everywhere. */
+const couple = { ...family, people: family.people.slice(0, 2) };
 const care = [...assignCodes(services.slice(0, 20).map((name) => ({ name }))).keys()].map((service) => ({
   service,
   count: 3,
@@ -42,9 +44,9 @@ export const quotesBench: Bench = {
     const api = { url: place.apiUrl, token: place.token };
     const inTexas = plans.filter(({ insurer }) => insurer.state.code === 'TX');
     const census = await measureCensus(api);
-    const first = await quoteEach(api, listCounties(inTexas));
+    const first = await quoteEach(api, family, listCounties(inTexas));
     const rows = await measureRates(place, inTexas);
-    const everywhere = await quoteEach(api, listCounties(plans));
+    const everywhere = await quoteEach(api, couple, listCounties(plans));
     const { pid = 0 } = place.processes.find(({ name }) => name === 'api') ?? {};
     const report = table([
       ['plans in a county, median', quantile(first.totals, 0.5).toFixed(0)],
@@ -71,12 +73,12 @@ function listCounties(plans: readonly StandardPlan[]): string[] {
 }
 
 /** Quotes each county once. Throws unless every answer has a credit. */
-async function quoteEach(api: Api, counties: readonly string[]) {
+async function quoteEach(api: Api, household: object, counties: readonly string[]) {
   const tookMs: number[] = [];
   const totals: number[] = [];
   for (const county of counties) {
     const beganMs = performance.now();
-    const { status, text } = await call(api, 'POST', '/v1/quotes', { body: { ...family, county } });
+    const { status, text } = await call(api, 'POST', '/v1/quotes', { body: { ...household, county } });
     tookMs.push(performance.now() - beganMs);
     const { subsidy, total }: Quote = JSON.parse(text);
     if (subsidy?.status !== 'estimated')
