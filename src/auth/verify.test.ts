@@ -259,7 +259,11 @@ describe('a token', () => {
     ['no subject', { sub: undefined }, 'The token has no `sub` claim.'],
     ['no audience', { aud: undefined }, 'The token has no `aud` claim.'],
     ['another audience', { aud: 'b' }, 'The token is for another audience: request one for planbase.'],
-    ['another issuer', { iss: 'https://b.example' }, 'The token was issued by a different identity provider.'],
+    [
+      'another issuer',
+      { iss: 'https://b.example' },
+      'The token was issued by a different identity provider.',
+    ],
     ['an expiry within the clock tolerance', { exp: nowS() - 1 }, 'The token has expired.'],
     ['an expiry long ago', { exp: nowS() - 60 }, 'The token has expired.'],
     ['a start in the future', { nbf: nowS() + 60 }, 'The token is not valid yet.'],
