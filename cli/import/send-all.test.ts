@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { toLines } from './lines.ts';
 import { sendAll } from './send-all.ts';
 import { Sender } from './sender.ts';
 
@@ -48,6 +49,31 @@ test('an answer that cannot be recorded ends the import, and is not taken for a 
     ),
   ).rejects.toThrow('no space left on device');
   await api.stop(true);
+});
+
+test('a resumed import also sends the changed plans before its position', async () => {
+  await using api = Bun.serve({
+    hostname: '127.0.0.1',
+    port: 0,
+    async fetch(request) {
+      const plans = (await request.text()).split('\n').filter((line) => line !== '');
+      const answers = plans.map((line) => ({ objectId: JSON.parse(line).plan.objectId, status: 200 }));
+      return new Response(answers.map((answer) => `${JSON.stringify(answer)}\n`).join(''));
+    },
+  });
+  async function* decisions() {
+    for (const objectId of ['a', 'b', 'c'])
+      yield { kind: 'changed', objectId, plan: { objectId }, revision: 1 };
+  }
+  const answered = [];
+  const sender = new Sender(toLines(decisions(), 2), (_, { objectId }) => answered.push(objectId));
+  expect(
+    await sendAll(
+      sender,
+      connect(api, () => {}),
+    ),
+  ).toBe(true);
+  expect(answered).toEqual(['a', 'b', 'c']);
 });
 
 test.each([

@@ -165,7 +165,8 @@ export class Sender {
 
   /** Streams the pending lines, then new ones from the source. Waits while too many are pending. */
   #body(ended: AbortController): ReadableStream<Uint8Array<ArrayBuffer>> {
-    let sentUpTo = 0;
+    // A resumed import numbers the plans before its position with zero and below.
+    let sentUpTo = Number.NEGATIVE_INFINITY;
     return new ReadableStream(
       {
         pull: async (controller) => {
