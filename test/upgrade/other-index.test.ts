@@ -36,7 +36,7 @@ test('searches in the index of another version are correct or refused', async ()
     expect(response.headers.get('retry-after')).toBe('5');
     expect(await response.json()).toMatchObject({
       status: 503,
-      detail: expect.stringContaining('differ: state.'),
+      detail: expect.stringContaining('differently: state.'),
     });
   }
   for (const query of ['planYear=2026', 'q=primary', 'service=primary-care', 'sort=serviceCopay&service=x']) {
