@@ -1,4 +1,5 @@
 import type { Store } from '../connection.ts';
+import { BurstAllowance } from './burst-allowance.ts';
 
 /** The shortest time over which the rate of writes is measured. */
 export const burstSampleMs = 1_000;
@@ -7,6 +8,7 @@ export const burstSampleMs = 1_000;
 export class WriteBursts {
   readonly #store: Pick<Store, 'redis' | 'names'>;
   readonly #minBytesPerS: number;
+  readonly #allowance = new BurstAllowance();
   #askedMs = Number.NEGATIVE_INFINITY;
   #last: { readonly bytes: number; readonly atMs: number } | undefined;
   #isOn = false;
@@ -30,9 +32,11 @@ export class WriteBursts {
     try {
       const bytes = Number(await redis.hget(names.state, 'bytes'));
       const last = this.#last;
-      this.#isOn =
-        last !== undefined && (1_000 * (bytes - last.bytes)) / (atMs - last.atMs) >= this.#minBytesPerS;
       this.#last = { bytes, atMs };
+      if (last === undefined) return;
+      const elapsedMs = atMs - last.atMs;
+      const isFast = (1_000 * (bytes - last.bytes)) / elapsedMs >= this.#minBytesPerS;
+      this.#isOn = this.#allowance.allows(isFast, elapsedMs);
     } catch {
       // The consumer's own calls report what is wrong with Redis.
       this.#isOn = false;
