@@ -15,11 +15,16 @@ export interface OwnRedis {
   stop(): Promise<void>;
 }
 
+/** The kernel may offer a port again before its process listens, and one server would then answer for two. */
+const givenPorts = new Set<number>();
+
 /** Returns an unused port on the loopback address. */
 export function freePort(): number {
   const probe = Bun.listen({ hostname: '127.0.0.1', port: 0, socket: { data() {} } });
   const { port } = probe;
   probe.stop(true);
+  if (givenPorts.has(port)) return freePort();
+  givenPorts.add(port);
   return port;
 }
 
