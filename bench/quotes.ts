@@ -11,7 +11,7 @@ import { federal, listPlans, type StandardPlan } from './federal-market.ts';
 import type { RequestKind } from './harness/load.ts';
 import { startLoad, startServer } from './harness/processes.ts';
 import { quantile } from './harness/statistics.ts';
-import { makeFolder, measureImport, toTable } from './imports.ts';
+import { makeFolder, measureImport, toTable, untilCopied } from './imports.ts';
 import { openRedis } from './plans.ts';
 import { measurePositions } from './position.ts';
 
@@ -41,6 +41,7 @@ export const quotesBench: Bench = {
     const plans = listPlans();
     const files = await writeFederalFiles(await makeFolder(place), plans);
     const imported = await measureImport(place, openRedis(place), files);
+    await untilCopied(place);
     const api = { url: place.apiUrl, token: place.token };
     const inTexas = plans.filter(({ insurer }) => insurer.state.code === 'TX');
     const census = await measureCensus(api);
