@@ -34,7 +34,7 @@ export async function measureFetch(place: Place, plans: readonly StandardPlan[])
   const child = Bun.spawn([process.execPath, ...command, ...files, ...api], { stderr: 'pipe' });
   place.started.defer(async () => child.kill());
   const stages = new Map([
-    ['downloaded and checked', /^Reading /m],
+    ['downloaded and checked', /^Reading the \d+ plans/m],
     ['stored, quotes are right', /^Quotes now include/m],
     ['searchable (aim: 90)', /Search has caught up/],
   ]);
