@@ -17,6 +17,7 @@ const released = [
   ['contracts/released/91b6455.yaml', 'contracts/released/use_client_91b6455.py'],
   ['contracts/released/b7f022f6.yaml', 'contracts/released/use_client_91b6455.py'],
   ['contracts/released/b2d8ee44.yaml', 'contracts/released/use_client_91b6455.py'],
+  ['contracts/released/c89f9deb.yaml', 'contracts/released/use_client_91b6455.py'],
   ['openapi.yaml', 'contracts/released/use_client_91b6455.py'],
 ];
 
