@@ -118,7 +118,7 @@ module.exports = {
       to: {
         path: '^(src/|node:)|^[a-z_/]+$',
         pathNot:
-          '^src/(plan-files/|plan/|json/|places/counties\\.ts$|lib/(explained-error|error-reason)\\.ts$|routes/generated/types\\.ts$)',
+          '^src/(plan-files/|plan/|json/|places/counties\\.ts$|lib/(explained-error|error-reason|group-by)\\.ts$|routes/generated/types\\.ts$)',
       },
     },
     {
@@ -137,7 +137,11 @@ module.exports = {
     never('clients-know-no-engine', '^src/(plan-files|explore)/', '^src/(handlers|store|es|markets)/'),
     never('sheets-know-no-layout', '^src/plan-files/sheets/', '^src/plan-files/(cms|table)/'),
     never('plan-files-know-no-page', '^src/plan-files/', '^src/explore/'),
-    never('plan-is-pure', '^src/plan/', '^(?!src/(plan/|json/|routes/generated/types\\.ts$))'),
+    never(
+      'plan-is-pure',
+      '^src/plan/',
+      '^(?!src/(plan/|json/|lib/group-by\\.ts$|routes/generated/types\\.ts$))',
+    ),
     {
       name: 'model-stands-alone',
       comment: 'the model tells what the code should do; it takes nothing from it',

@@ -1,4 +1,4 @@
-/** `bun src/explore/build.ts`: writes the scripts that browsers load. */
+/** `bun src/explore/build.ts`: writes the scripts and the style sheet that browsers load. */
 import { rm } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -34,7 +34,8 @@ async function bundle(name: string, outputName: string, splitting: boolean): Pro
 export async function build(): Promise<Readonly<Record<string, string>>> {
   const outputs = [
     ...(await bundle('main.tsx', 'main.js', true)),
-    ...(await bundle('files-worker.ts', 'files.js', false)),
+    ...(await bundle('style.css', 'style.css', false)),
+    ...(await bundle('files/worker.ts', 'files.js', false)),
   ];
   const files = outputs.map(async (output) => [basename(output.path), await output.text()]);
   return Object.fromEntries(await Promise.all(files));

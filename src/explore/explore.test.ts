@@ -11,9 +11,8 @@ test('the files that browsers load are those of the sources, and small', async (
     const stored = await Bun.file(new URL(`generated/${name}`, import.meta.url)).text();
     expect(stored === text || 'run npm run generate').toBe(true);
   }
-  const style = await Bun.file(new URL('style.css', import.meta.url)).text();
-  const first = Object.keys(files).filter((name) => name.startsWith('main'));
-  expect(gzipSync(first.map((name) => files[name]).join('') + style).length).toBeLessThan(60_000);
+  const first = Object.keys(files).filter((name) => /^(main|style)/.test(name));
+  expect(gzipSync(first.map((name) => files[name]).join('')).length).toBeLessThan(60_000);
 });
 
 test('finds services of both kinds by the beginnings of words', () => {

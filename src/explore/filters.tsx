@@ -1,7 +1,10 @@
 /** Controls that narrow or sort a list. Each one is a parameter of the address. */
+
 import type { ComponentChildren } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
 import { navigate, type Query, toHref } from './location.ts';
-import { toggle } from './search.ts';
+import { toggle } from './search/search.ts';
+import { closeSheet, Sheet } from './sheet.tsx';
 
 type Counts = readonly { readonly value: string; readonly count: number }[];
 
@@ -9,14 +12,27 @@ const levels = ['Catastrophic', 'Bronze', 'Expanded Bronze', 'Silver', 'Gold', '
 
 const change = (changes: Query) => navigate(toHref({ ...changes, cursor: '', page: '' }));
 
+/** As in the style sheets. */
+const phone = matchMedia('(max-width: 60rem)');
+
 /** Beside the list; on a phone, a sheet that opens above it. */
 export function FilterSheet(given: { readonly count: string; readonly children: ComponentChildren }) {
-  return (
-    <section class="filters" id="filters" popover="auto" aria-label="Filters">
+  const [isPhone, setPhone] = useState(phone.matches);
+  useEffect(() => {
+    const update = () => setPhone(phone.matches);
+    phone.addEventListener('change', update);
+    return () => phone.removeEventListener('change', update);
+  }, []);
+  return isPhone ? (
+    <Sheet id="filters" label="Filters">
       {given.children}
-      <button class="go phone" type="button" popovertarget="filters" popovertargetaction="hide">
+      <button class="go" type="button" onClick={closeSheet}>
         Show {given.count}
       </button>
+    </Sheet>
+  ) : (
+    <section class="filters" aria-label="Filters">
+      {given.children}
     </section>
   );
 }

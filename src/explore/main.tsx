@@ -1,14 +1,14 @@
 import { render } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLoaded } from './api.ts';
-import { Compare } from './compare.tsx';
+import { Compare } from './compare/compare.tsx';
 import { Finder } from './finder/finder.tsx';
 import { keepHousehold } from './household.ts';
 import { adoptFragment, focusContent, toHref, useQuery } from './location.ts';
 import { Loaded } from './parts.tsx';
-import { PlanView } from './plan.tsx';
+import { PlanView } from './plan/plan.tsx';
 import { upgradeLink } from './released-links.ts';
-import { isSearch } from './search.ts';
+import { isSearch } from './search/search.ts';
 import { finishSignIn, isPublic, mayHave, readToken, signIn, signOut } from './session.ts';
 
 const toolViews = ['census', 'files', 'follow', 'position'];

@@ -1,9 +1,9 @@
 /** The views that need a sign-in. They are a script of their own, which shoppers never load. */
 import { CensusView } from './census/census-view.tsx';
-import { Files } from './files.tsx';
+import { Files } from './files/files.tsx';
 import { Operate } from './operate.tsx';
 import { PositionView } from './position/position.tsx';
-import { SearchView } from './search-view.tsx';
+import { SearchView } from './search/view.tsx';
 
 export function Tool({ query }: { readonly query: URLSearchParams }) {
   const view = query.get('view');

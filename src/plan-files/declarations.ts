@@ -1,4 +1,5 @@
 /** What an import declares about markets: the bodies of `PATCH /v1/markets/{state}/{planYear}`. */
+import { groupBy } from '../lib/group-by.ts';
 import { countsTowardBenchmark, findKind } from '../plan/kind.ts';
 import { listSoldCounties } from '../plan/stated-rates.ts';
 import type { Plan } from '../plan/types.ts';
@@ -154,7 +155,7 @@ function groupPlans(plans: ReadonlyMap<string, BenchmarkPlan>): Part<'benchmarkP
 
 /** The crosswalk file has a row for each county, or for each ZIP code of a part of one. */
 function groupRenewals(renewals: readonly Renewal[]): Part<'crosswalk'> {
-  const groups = Map.groupBy(renewals, ({ from, to, ageOffTo, reason, county, zipCode }) =>
+  const groups = groupBy(renewals, ({ from, to, ageOffTo, reason, county, zipCode }) =>
     JSON.stringify([from, to, ageOffTo, reason, zipCode === undefined ? '' : county]),
   );
   return [...groups.values()].map((rows) => {

@@ -1,4 +1,5 @@
 /** Which plan follows which from one year to the next, according to the Plan ID Crosswalk of CMS. */
+import { groupBy } from '../lib/group-by.ts';
 import { parseObjectId } from './id.ts';
 import type { Place } from './premium.ts';
 import type { PlanCard } from './rate-card.ts';
@@ -9,7 +10,7 @@ type Row = NonNullable<MarketDeclaration['crosswalk']>[number];
 /** The rows for each of last year's plans, by `toPlanId`. */
 export type Crosswalk = ReadonlyMap<string, readonly Row[]>;
 
-export const toCrosswalk = (rows: readonly Row[] = []): Crosswalk => Map.groupBy(rows, ({ from }) => from);
+export const toCrosswalk = (rows: readonly Row[] = []): Crosswalk => groupBy(rows, ({ from }) => from);
 
 /** Returns the id that a plan has in all its variants and years, such as `99901TX0010003`. */
 export function toPlanId({ objectId, kind }: Pick<PlanCard, 'objectId' | 'kind'>): string {

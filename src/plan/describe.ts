@@ -1,5 +1,7 @@
 /** The words for a change, in the command, the review of files, and a plan's history. */
+
 import { isObject, type Json } from '../json/value.ts';
+import { groupBy } from '../lib/group-by.ts';
 import { type Price, toMoney, toPrice } from './cost-sharing.ts';
 import { type Difference, findDifference, type ValueChange } from './difference.ts';
 import { findHighestCopay } from './merge.ts';
@@ -66,7 +68,7 @@ export function describeRevisions(plan: Plan, revisions: readonly (readonly Chan
     return line.from === line.to ? each() : [line];
   };
   return revisions.map((changes) => {
-    const groups = Map.groupBy(changes, ({ path }) => pricePath.exec(path)?.[1] ?? path);
+    const groups = groupBy(changes, ({ path }) => pricePath.exec(path)?.[1] ?? path);
     return [...groups].flatMap(([path, group]) => describeGroup(path, group));
   });
 }

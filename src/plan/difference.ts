@@ -1,4 +1,5 @@
 import { isObject, type Json, type JsonObject, member } from '../json/value.ts';
+import { groupBy } from '../lib/group-by.ts';
 import { escapeStep } from './tree.ts';
 import type { Plan } from './types.ts';
 
@@ -25,10 +26,12 @@ export const maxChanges = 1_000;
  */
 export function findDifference(from: Plan, to: Plan): Difference {
   const isSamePlan = from.objectId === to.objectId;
-  const found = [
-    ...compareMembers('', from as JsonObject, to as JsonObject, isSamePlan).take(maxChanges + 1),
-  ];
-  return { changes: found.slice(0, maxChanges), isComplete: found.length <= maxChanges };
+  const changes: ValueChange[] = [];
+  for (const change of compareMembers('', from as JsonObject, to as JsonObject, isSamePlan)) {
+    if (changes.length === maxChanges) return { changes, isComplete: false };
+    changes.push(change);
+  }
+  return { changes, isComplete: true };
 }
 
 const ids: ReadonlySet<string> = new Set(['objectId', '_org']);
@@ -72,7 +75,7 @@ function* compareLists(
   isSamePlan: boolean,
 ): Generator<ValueChange, void> {
   const keyOf = (item: Json) => readKey(item, isSamePlan);
-  const [before, after] = [Map.groupBy(from, keyOf), Map.groupBy(to, keyOf)];
+  const [before, after] = [groupBy(from, keyOf), groupBy(to, keyOf)];
   for (const key of new Set([...before.keys(), ...after.keys()])) {
     const [old, now] = [before.get(key) ?? [], after.get(key) ?? []];
     const at = `${path}/${escapeStep(key)}`;

@@ -1,4 +1,5 @@
 /** Prices one person in every locality of a state, as quotes do, and gathers the results by rating area. In cents. */
+import { groupBy } from '../lib/group-by.ts';
 import { type Benchmark, findBenchmark, type NoBenchmark } from './benchmark.ts';
 import { type Crosswalk, findSuccessor, toPlanId } from './crosswalk.ts';
 import type { Market } from './market.ts';
@@ -100,7 +101,7 @@ function priceAll(choice: PositionChoice, market: Market, place: Place): Priced[
 
 /** Returns last year's plans, at the same age and in the same quarter, by the id of their successor. */
 function findPredecessors(choice: PositionChoice, { lastYear, place }: Locality, crosswalk: Crosswalk) {
-  return Map.groupBy(lastYear === undefined ? [] : priceAll(choice, lastYear, place), ({ plan }) => {
+  return groupBy(lastYear === undefined ? [] : priceAll(choice, lastYear, place), ({ plan }) => {
     const successor = findSuccessor(crosswalk, toPlanId(plan), place);
     return successor.kind === 'plan' ? successor.planId : undefined;
   });

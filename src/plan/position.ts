@@ -1,4 +1,5 @@
 /** Where each plan of a state stands among its competitors: the answer to `GET /v1/markets/…/positions`. */
+import { groupBy } from '../lib/group-by.ts';
 import { type Crosswalk, toPlanId } from './crosswalk.ts';
 import { isOfferedTo } from './eligibility.ts';
 import { toHousehold } from './household.ts';
@@ -30,7 +31,7 @@ export function* findPositions(
   const unrated = yield* listUnrated(request, current);
   const byPlan = new Map<PlanCard, Position[]>(unrated.map((plan) => [plan, []]));
   for (const area of areas) {
-    for (const sales of Map.groupBy(area.sales.values(), ({ plan }) => plan.kind.metal).values()) {
+    for (const sales of groupBy(area.sales.values(), ({ plan }) => plan.kind.metal).values()) {
       const rivals = toRivals(sales);
       for (const sale of sales) {
         const positions = byPlan.get(sale.plan) ?? [];

@@ -1,4 +1,5 @@
 /** Filters, counts and sorts the offers of a quote. */
+import { groupBy } from '../lib/group-by.ts';
 import { findHouseholdLimit, priceCare } from './care-cost.ts';
 import { withoutVariant } from './id.ts';
 import { toMetal } from './kind.ts';
@@ -67,7 +68,7 @@ const maxFacetValues = 50;
 /** Each facet ignores its own filter, so that it shows what another choice would find. */
 export function countFacets(offers: readonly Offer[], conditions: Conditions): Quote['facets'] {
   const count = (name: keyof Filter, read: (plan: PlanCard) => string | undefined) => {
-    const groups = Map.groupBy(filterOffers(offers, conditions, name), ({ plan }) => read(plan));
+    const groups = groupBy(filterOffers(offers, conditions, name), ({ plan }) => read(plan));
     return [...groups]
       .flatMap(([value, group]) => (value === undefined ? [] : [{ value, count: group.length }]))
       .sort((a, b) => b.count - a.count || (a.value < b.value ? -1 : 1))

@@ -1,4 +1,5 @@
 /** What becomes of a household's current plan in the quoted year, and what it pays in both years. */
+import { groupBy } from '../lib/group-by.ts';
 import { type Crosswalk, findSuccessor, toPlanId } from './crosswalk.ts';
 import { isOfferedTo, priceCard } from './eligibility.ts';
 import { withoutMixing } from './fictional.ts';
@@ -87,7 +88,7 @@ export function listPreviousPlans(request: QuoteRequest, before: Market): Quote[
 }
 
 const listPlansOnce = oncePerMarket(({ cards }) => {
-  const byId = Map.groupBy(
+  const byId = groupBy(
     cards.map(({ plan }) => plan).sort((a, b) => (a.objectId < b.objectId ? -1 : 1)),
     toIdOfAllVariants,
   );

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import { join } from 'node:path';
-import { FilesApi, SinglePlans } from '../../src/explore/files-api.ts';
+import { FilesApi, SinglePlans } from '../../src/explore/files/api.ts';
 import { readStated } from '../../src/plan-files/convert.fixture.ts';
 import { decide } from '../../src/plan-files/decide.ts';
 import { makeFolder } from '../support/at-end.ts';

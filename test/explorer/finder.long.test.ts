@@ -79,7 +79,8 @@ test('the same inputs work with a keyboard alone', async () => {
   await page.getByText('fictional examples').waitFor();
   await reduced.waitFor();
   await page.setViewportSize({ width: 1280, height: 1000 });
-  await page.screenshot({ path: join(instance.root, 'docs/images/explorer.png') });
+  if (process.env['PLANBASE_WRITE_PICTURE'] === '1')
+    await page.screenshot({ path: join(instance.root, 'docs/images/explorer.png') });
   await tabTo(page, page.getByText('How this is calculated'));
   await page.keyboard.press('Enter');
   await page.getByText('The poverty line for a household of 3').waitFor();

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import exampleText from '../../../examples/census.csv' with { type: 'text' };
 import type { Terms } from '../../plan-files/census/terms.ts';
 import type { components } from '../../routes/generated/types.ts';
-import { saveFile } from '../files-session.ts';
+import { saveFile } from '../files/session.ts';
 import { findPlaces } from '../finder/household-form.tsx';
 
 type Place = components['schemas']['Place'];

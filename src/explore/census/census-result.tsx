@@ -16,8 +16,8 @@ import {
   type Report,
   toReportSheets,
 } from '../../plan-files/census/report.ts';
-import { DownloadButton } from '../download.tsx';
-import { Long } from '../files-review.tsx';
+import { DownloadButton } from '../files/download.tsx';
+import { Long } from '../files/review.tsx';
 import { Metal, toCount, toPremium } from '../parts.tsx';
 
 export function CensusResult({ report }: { readonly report: Report }) {

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import type { Report } from '../../plan-files/census/report.ts';
 import { type Terms, toGroupRequest } from '../../plan-files/census/terms.ts';
 import { client, take, toReason } from '../api.ts';
-import { askWorker } from '../files-session.ts';
+import { askWorker } from '../files/session.ts';
 import { useTitle } from '../parts.tsx';
 import { CensusForm } from './census-form.tsx';
 import { CensusResult } from './census-result.tsx';

@@ -1,7 +1,7 @@
 import { byImportance } from '../../plan/benefits.ts';
 import { type ChangeLine, describeRevisions, findChanges } from '../../plan/describe.ts';
 import type { Plan } from '../../plan/types.ts';
-import { listTerms } from '../terms.ts';
+import { listTerms } from '../plan/terms.ts';
 
 const traits = { hsaEligible: 'HSA-eligible', referralRequired: 'Referral required' };
 

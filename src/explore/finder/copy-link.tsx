@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import { readPrivate } from '../location.ts';
+import { openSheet, Sheet } from '../sheet.tsx';
 
 /** Offers the address of the view. What is private goes into its fragment, and only if the sender says so. */
 export function CopyLink() {
@@ -18,10 +19,10 @@ export function CopyLink() {
   };
   return (
     <>
-      <button type="button" popovertarget="share">
+      <button type="button" onClick={() => openSheet('share')}>
         Copy link
       </button>
-      <section id="share" popover="auto" class="share card" aria-label="Copy link">
+      <Sheet id="share" label="Copy link">
         <div class="field">
           <label for="link">Link to this view</label>
           <input id="link" readOnly value={link} onFocus={({ currentTarget }) => currentTarget.select()} />
@@ -44,7 +45,7 @@ export function CopyLink() {
           </button>
           <span role="status">{copied.link === link && copied.status}</span>
         </p>
-      </section>
+      </Sheet>
     </>
   );
 }

@@ -1,3 +1,4 @@
+import { groupBy } from '../../lib/group-by.ts';
 import type { Quote } from '../../plan/types.ts';
 import { useLoaded } from '../api.ts';
 import { navigate, toHref } from '../location.ts';
@@ -31,7 +32,7 @@ export function CurrentPlan({ query, quote }: { readonly query: URLSearchParams;
         onChange={({ currentTarget }) => navigate(toHref({ currentPlan: currentTarget.value }))}
       >
         <option value="">None selected</option>
-        {[...Map.groupBy(plans, ({ issuer }) => issuer)].map(([issuer, own]) => (
+        {[...groupBy(plans, ({ issuer }) => issuer)].map(([issuer, own]) => (
           <optgroup key={issuer} label={issuer}>
             {own.map(({ objectId, label }) => (
               <option key={objectId} value={objectId}>

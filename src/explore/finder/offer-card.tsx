@@ -1,9 +1,9 @@
 import { type Price, toPrice } from '../../plan/cost-sharing.ts';
 import { toServiceName } from '../../plan/service-words.ts';
 import type { QuoteItem } from '../../plan/types.ts';
-import { CompareBox } from '../compared.tsx';
+import { CompareBox } from '../compare/compared.tsx';
 import { DocumentLinks, Link, Metal } from '../parts.tsx';
-import { listTerms } from '../terms.ts';
+import { listTerms } from '../plan/terms.ts';
 import { type Figure, listOfferFigures } from './figures.ts';
 import { features, toPublicId } from './quotes.ts';
 

@@ -4,7 +4,7 @@ import { toServiceName } from '../../plan/service-words.ts';
 import type { Quote, QuoteItem } from '../../plan/types.ts';
 import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../../plan-files/sheets/sheet.ts';
 import { toCount, toShownId, toVariantLabel } from '../parts.tsx';
-import { listTerms } from '../terms.ts';
+import { listTerms } from '../plan/terms.ts';
 import { listOfferFigures } from './figures.ts';
 import { listAssumptions } from './notes.tsx';
 import { listTraits } from './offer-card.tsx';

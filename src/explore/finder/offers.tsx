@@ -1,9 +1,10 @@
 import type { Quote } from '../../plan/types.ts';
-import { Compared } from '../compared.tsx';
-import { DownloadButton } from '../download.tsx';
+import { Compared } from '../compare/compared.tsx';
+import { DownloadButton } from '../files/download.tsx';
 import { Amount, Choices, FilterSheet, SortBy, Tick } from '../filters.tsx';
 import { readPage } from '../location.ts';
 import { Link, Pages, toCount } from '../parts.tsx';
+import { openSheet } from '../sheet.tsx';
 import { MyCare } from './my-care.tsx';
 import { OfferNotes } from './notes.tsx';
 import { OfferCard } from './offer-card.tsx';
@@ -52,7 +53,7 @@ export function Offers(given: {
           <h2 id="count" aria-live="polite">
             {count}
           </h2>
-          <button class="phone" type="button" popovertarget="filters">
+          <button class="phone" type="button" onClick={() => openSheet('filters')}>
             Filters <small>{filterCount || ''}</small>
           </button>
           {filterCount > 0 && <Link to={noFilters}>Clear filters</Link>}

@@ -6,7 +6,7 @@ import type { Plan, Quote, QuoteItem, QuotePerson, QuoteRequest, Renewal } from 
 import { toYearEarlier } from '../../plan/year-earlier.ts';
 import { client, listPlans, take } from '../api.ts';
 import { readPage } from '../location.ts';
-import { isSearch } from '../search.ts';
+import { isSearch } from '../search/search.ts';
 import { hasPlace, type Person, readShopper, toNumber } from './shopper.ts';
 
 export const pageSize = 20;

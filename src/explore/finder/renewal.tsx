@@ -4,7 +4,7 @@ import { findKind } from '../../plan/kind.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
 import type { Plan, Quote, QuoteItem, QuoteRequest, Renewal } from '../../plan/types.ts';
 import { useLoaded } from '../api.ts';
-import { maxCompared } from '../compared.tsx';
+import { maxCompared } from '../compare/compared.tsx';
 import { Changed, Link, Loaded, Metal, toCount, toPremium } from '../parts.tsx';
 import { listBenefitChanges } from './benefit-changes.ts';
 import { listRenewalFigures } from './figures.ts';

@@ -1,3 +1,4 @@
+import { groupBy } from '../../lib/group-by.ts';
 import { toDollars } from '../../plan/cost-sharing.ts';
 import type { MarketPositions } from '../../plan/types.ts';
 import { toCount, toPremium } from '../parts.tsx';
@@ -17,7 +18,7 @@ export function PositionChart(given: {
     position?.premium === undefined ? [] : { ...position, plan, premium: position.premium },
   );
   if (dots.length === 0) return null;
-  const byArea = Map.groupBy(dots, ({ ratingArea }) => ratingArea);
+  const byArea = groupBy(dots, ({ ratingArea }) => ratingArea);
   const lines = areas
     .map(({ ratingArea, benchmarks }) => ({
       ratingArea,

@@ -1,6 +1,6 @@
 import { states } from '../../plan/states.ts';
 import { navigate, type Query, toHref } from '../location.ts';
-import { toStateName } from '../search.ts';
+import { toStateName } from '../search/search.ts';
 import { allLevels, type Choice, choosePlanYear, markets, type Options } from './choice.ts';
 import { metalLevels } from './rows.ts';
 

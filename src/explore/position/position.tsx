@@ -1,11 +1,11 @@
 import { toMetal } from '../../plan/kind.ts';
 import type { MarketPositions } from '../../plan/types.ts';
 import { useLoaded } from '../api.ts';
-import { DownloadButton } from '../download.tsx';
+import { DownloadButton } from '../files/download.tsx';
 import { SortBy } from '../filters.tsx';
 import { readPage } from '../location.ts';
 import { Loaded, Pages, toCount, useTitle } from '../parts.tsx';
-import { toStateName } from '../search.ts';
+import { toStateName } from '../search/search.ts';
 import { PositionChart } from './chart.tsx';
 import {
   allLevels,

@@ -1,4 +1,5 @@
 /** Reads what an ICHRA needs to know about an employee: the place, the income and perhaps an allowance. */
+import { groupBy } from '../../lib/group-by.ts';
 import { counties } from '../../places/counties.ts';
 import { toState } from '../../plan/states.ts';
 import type { GroupEmployee } from '../../plan/types.ts';
@@ -35,9 +36,7 @@ export function readOfferCells(row: Row, titles: Titles): Omit<GroupEmployee, 'p
 
 const toCountyKey = (name: string): string => squash(name.replace(/ (?:county|parish|borough)$/i, ''));
 
-const countiesByName = Map.groupBy(counties.values(), ({ name }) =>
-  toCountyKey(name.slice(0, -', TX'.length)),
-);
+const countiesByName = groupBy(counties.values(), ({ name }) => toCountyKey(name.slice(0, -', TX'.length)));
 
 function readCountyCell(row: Row, hasZipCode: boolean): string | undefined {
   const text = row.text('county');

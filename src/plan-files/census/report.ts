@@ -1,4 +1,5 @@
 /** A group quote with the names of its census, as the sheets of a workbook. */
+import { groupBy } from '../../lib/group-by.ts';
 import { toMoney } from '../../plan/cost-sharing.ts';
 import { parseObjectId } from '../../plan/id.ts';
 import type { GroupQuote, GroupQuoteItem } from '../../plan/types.ts';
@@ -40,9 +41,7 @@ export function describeCensus(report: Report): string {
   const reasons = lines.flatMap(({ leftOut, result }) =>
     leftOut === 'Unreadable' || result?.error ? 'with errors' : (leftOut?.toLowerCase() ?? []),
   );
-  const left = [...Map.groupBy(reasons, (reason) => reason)].map(
-    ([reason, all]) => `${all.length} ${reason}`,
-  );
+  const left = [...groupBy(reasons, (reason) => reason)].map(([reason, all]) => `${all.length} ${reason}`);
   const people =
     count(quoted.length, 'employee') + (dependents > 0 ? ` and ${count(dependents, 'dependent')}` : '');
   return left.length === 0 ? `${people}.` : `${people}. Left out: ${left.join(', ')}.`;

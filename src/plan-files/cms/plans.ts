@@ -1,5 +1,7 @@
 /** Joins the Plan Attributes file with the files that belong to it. */
+
 import { equal, type JsonObject } from '../../json/value.ts';
+import { groupBy } from '../../lib/group-by.ts';
 import { toObjectId } from '../../plan/id.ts';
 import { type BenefitDraft, makePlan, present } from '../../plan/make.ts';
 import type { Item, ListedPlan, Listing, ReadOptions } from '../layout.ts';
@@ -137,7 +139,7 @@ function toStatedPlan(
 
 function listPlans(plans: readonly CmsPlan[], org: string, premiums: CmsPremiums | undefined): Listing[] {
   const listings: Listing[] = [];
-  for (const [state, ofState] of Map.groupBy(plans, (plan) => plan.state)) {
+  for (const [state, ofState] of groupBy(plans, (plan) => plan.state)) {
     for (const planYear of new Set(ofState.map((plan) => plan.planYear))) {
       if (state === undefined || planYear === undefined) continue;
       const listed = ofState

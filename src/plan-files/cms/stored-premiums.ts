@@ -21,7 +21,8 @@ export async function* readStoredPremiums(
     );
   const gaps = new Gaps();
   const premiums = yield* CmsPremiums.read(files, states, gaps);
-  const plans: StoredPlan[] = await Array.fromAsync(stored);
+  const plans: StoredPlan[] = [];
+  for await (const plan of stored) plans.push(plan);
   const place = { file: files.rates.table.file, row: 0 };
   // An export has the plans that were changed last at its end. An interrupted import would then continue behind others.
   for (const plan of plans.sort((a, b) => (a.objectId < b.objectId ? -1 : 1))) {

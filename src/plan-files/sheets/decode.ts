@@ -25,6 +25,9 @@ export async function* readStream(stream: ReadableStream<Uint8Array>): Chunks {
   }
 }
 
+export const toHex = (bytes: Uint8Array): string =>
+  Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+
 /** The beginnings of files that are not text, in hexadecimal. */
 const others: readonly (readonly [beginning: string, name: string])[] = [
   ['504b0304', 'a spreadsheet or another zip archive'],
@@ -44,7 +47,7 @@ const others: readonly (readonly [beginning: string, name: string])[] = [
  */
 export async function* toUtf8(source: Chunks): AsyncGenerator<Uint8Array, void, undefined> {
   const { beginning, whole } = await peek(source, (bytes) => bytes.length >= 4);
-  const hex = beginning.subarray(0, 4).toHex();
+  const hex = toHex(beginning.subarray(0, 4));
   const other = others.find(([mark]) => hex.startsWith(mark));
   if (other !== undefined) throw new ExplainedError(`The file is ${other[1]}. Save it as text in UTF-8.`);
   if (hex.startsWith('1f8b')) yield* toUtf8(unpack(whole));
@@ -60,7 +63,9 @@ export async function* toUtf8(source: Chunks): AsyncGenerator<Uint8Array, void, 
  * @throws {ExplainedError} if it is not text, or in another encoding
  */
 export async function readText(source: Chunks): Promise<string> {
-  return (await Array.fromAsync(requireUtf8(toUtf8(source)))).join('');
+  let text = '';
+  for await (const part of requireUtf8(toUtf8(source))) text += part;
+  return text;
 }
 
 /**

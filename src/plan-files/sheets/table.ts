@@ -1,6 +1,6 @@
 import { ExplainedError } from '../../lib/explained-error.ts';
 import { parseCsv } from './csv.ts';
-import { type Chunks, type NamedFile, nameOf, readChunks, toUtf8 } from './decode.ts';
+import { type Chunks, type NamedFile, nameOf, readChunks, toHex, toUtf8 } from './decode.ts';
 import type { Cell } from './row.ts';
 import { readWorkbook, saveAsXlsx } from './workbook.ts';
 import { openZip, type ZipEntry } from './zip.ts';
@@ -41,7 +41,7 @@ export async function openTables(file: NamedFile): Promise<readonly Table[] | un
 }
 
 async function openIfZip(file: Blob, name: string): Promise<ZipEntry[] | undefined> {
-  const mark = new Uint8Array(await file.slice(0, 4).arrayBuffer()).toHex();
+  const mark = toHex(new Uint8Array(await file.slice(0, 4).arrayBuffer()));
   if (mark === '504b0304' || mark === '504b0506') return await openZip(file, name);
   if (mark !== 'd0cf11e0') return undefined;
   // Excel keeps a workbook with a password in the container of its old format.

@@ -2,8 +2,10 @@
  * Streams the sheets of an xlsx file. A sheet lists its merged ranges after its cells, so it is surveyed once when the
  * file is opened. That also finds damage and excess before any row is used.
  */
+
 import { toReason } from '../../lib/error-reason.ts';
 import { ExplainedError } from '../../lib/explained-error.ts';
+import { groupBy } from '../../lib/group-by.ts';
 import { type Cell, nameTable } from './row.ts';
 import { type Range, SheetParser, type StoredCell, toRange } from './sheet-parser.ts';
 import { showNumber } from './shown-number.ts';
@@ -97,7 +99,7 @@ async function survey(
     addMerged((bottom - top + 1) * (right - left + 1) - 2);
     merges.push({ top, left, bottom, right });
   }
-  return Map.groupBy(merges, ({ top }) => top);
+  return groupBy(merges, ({ top }) => top);
 }
 
 async function* streamRows(

@@ -195,7 +195,7 @@ function suggest(name: string): string {
   const given = pairs(name);
   const likeness = (known: string) => {
     const other = pairs(known);
-    return (2 * given.intersection(other).size) / (given.size + other.size);
+    return (2 * [...given].filter((pair) => other.has(pair)).length) / (given.size + other.size);
   };
   const [nearest = ''] = knownColumns.toSorted((a, b) => likeness(b) - likeness(a));
   return likeness(nearest) > 0.5

@@ -106,4 +106,4 @@ function toPrice(benefit: Price): Cells {
 }
 
 export const toText = (cell: Cell = ''): string =>
-  typeof cell === 'number' ? writeNumber(cell) : cell.toWellFormed();
+  typeof cell === 'number' ? writeNumber(cell) : cell.replace(/\p{Surrogate}/gu, '\uFFFD');

@@ -43,7 +43,7 @@ const files: readonly (readonly [path: string, module: string, mediaType: string
   ['/plan.schema.json', '../../es/generated/plan.schema.json', 'application/schema+json'],
   ['/explore/main.js', '../../explore/generated/main.js', 'text/javascript'],
   ['/explore/files.js', '../../explore/generated/files.js', 'text/javascript', filesPolicy],
-  ['/explore/style.css', '../../explore/style.css', 'text/css'],
+  ['/explore/style.css', '../../explore/generated/style.css', 'text/css'],
   ['/explore/counties.json', '../../places/generated/counties.json', 'application/json'],
   ['/docs/initializer.js', './initializer.js', 'text/javascript'],
   ['/docs/swagger-ui-bundle.js', 'swagger-ui-dist/swagger-ui-bundle.js', 'text/javascript'],

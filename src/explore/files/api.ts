@@ -1,0 +1,149 @@
+import { canonical } from '../../json/canonical.ts';
+import { ExplainedError } from '../../lib/explained-error.ts';
+import type { Plan } from '../../plan/types.ts';
+import type { StoredPlans } from '../../plan-files/decide.ts';
+import { type Declaration, toMarketPath } from '../../plan-files/declarations.ts';
+import { Revisions, toPlanPath } from '../../plan-files/revisions.ts';
+import type { components } from '../../routes/generated/types.ts';
+import { type Claims, readClaims } from '../claims.ts';
+
+type Schemas = components['schemas'];
+
+const maxAttempts = 6;
+const firstDelayMs = 500;
+
+/** The token is no longer accepted. */
+export class SignedOutError extends ExplainedError {}
+
+/** Reads the revision in an entity tag. */
+export const toRevision = (etag: string | null | undefined): number => Number(etag?.replaceAll(/\D/g, ''));
+
+/** The API, with tokens that cannot be renewed. */
+export class FilesApi {
+  readonly #url: string;
+  readonly #token: string;
+
+  constructor({ url, token }: { readonly url: string; readonly token: string }) {
+    this.#url = url;
+    this.#token = token;
+  }
+
+  get claims(): Claims {
+    return readClaims(this.#token);
+  }
+
+  /**
+   * Sends a request, again during short outages. `read` may return undefined if only a part has arrived.
+   *
+   * @throws {ExplainedError} if it is refused, or the API remains unreachable
+   */
+  async request<Value>(
+    path: string,
+    read: (response: Response) => Promise<Value | undefined>,
+    init: RequestInit = {},
+    expected: readonly number[] = [404],
+  ): Promise<Value> {
+    const headers = { authorization: `Bearer ${this.#token}`, ...init.headers };
+    for (let attempt = 1; ; attempt++) {
+      const response = await fetch(this.#url + path, { cache: 'no-store', ...init, headers }).catch(
+        () => undefined,
+      );
+      if (response?.status === 401) throw new SignedOutError('You are signed out.');
+      const retried = [408, 429, 502, 503, 504].filter((status) => !expected.includes(status));
+      if (response !== undefined && !retried.includes(response.status)) {
+        if (!response.ok && !expected.includes(response.status))
+          throw new ExplainedError(await readReason(response));
+        const value = await read(response).catch((error) => {
+          // The connection was lost.
+          if (error instanceof TypeError) return undefined;
+          throw error;
+        });
+        if (value !== undefined) return value;
+      }
+      if (attempt === maxAttempts)
+        throw new ExplainedError('Planbase is not responding. Check your connection and try again.');
+      await new Promise((resolve) => setTimeout(resolve, firstDelayMs * 2 ** (attempt - 1)));
+    }
+  }
+
+  /** Reads a path; undefined if the response has one of the expected error statuses. */
+  async get<Body>(path: string, init?: RequestInit, expected?: readonly number[]): Promise<Body | undefined> {
+    const read = async (response: Response) => ({
+      body: response.ok ? ((await response.json()) as Body) : undefined,
+    });
+    return (await this.request(path, read, init, expected)).body;
+  }
+
+  async declare({ market, body }: Declaration): Promise<void> {
+    const init = {
+      method: 'PATCH',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify(body),
+    };
+    await this.request(toMarketPath(market), async ({ ok }) => ok, init, []);
+  }
+
+  /**
+   * Writes lines. Lines that were written before are `unchanged`.
+   *
+   * @param isStrict whether the API refuses what is probably a mistake, such as a plan that ends before it begins
+   */
+  async import(lines: readonly string[], isStrict: boolean): Promise<readonly Schemas['ImportLine'][]> {
+    const read = async (response: Response) => {
+      const texts = (await response.text()).split('\n').filter(Boolean);
+      const answers = texts.map((text) => JSON.parse(text) as Schemas['ImportLine']);
+      if (answers.at(-1)?.status === 401) throw new SignedOutError('You are signed out.');
+      // The API has processed none of the lines after one with such a status.
+      const isWhole =
+        answers.length === lines.length && !answers.some(({ status }) => [408, 503].includes(status));
+      return isWhole ? answers : undefined;
+    };
+    return await this.request('/v1/imports?existing=replace', read, {
+      method: 'POST',
+      headers: { 'content-type': 'application/x-ndjson', ...(isStrict && { prefer: 'handling=strict' }) },
+      body: lines.join('\n'),
+    });
+  }
+}
+
+async function readReason(response: Response): Promise<string> {
+  // A proxy may respond with something else.
+  const problem = (await response.json().catch(() => ({}))) as Partial<Schemas['Problem']>;
+  return problem.detail ?? problem.title ?? `Planbase rejected the request (${response.status}).`;
+}
+
+/** Reads only the plans that a file has. */
+export class SinglePlans implements StoredPlans {
+  readonly #api: FilesApi;
+
+  readonly revisions = new Revisions((path, changeToken) =>
+    changeToken === undefined
+      ? this.#api.get(path, {}, [400, 404])
+      : this.#api.get(path, { headers: { 'change-token': changeToken } }, [404, 503]),
+  );
+
+  constructor(api: FilesApi) {
+    this.#api = api;
+  }
+
+  async find(objectId: string, plan: Plan | undefined) {
+    const found = await this.#api.request(
+      toPlanPath(objectId),
+      async (response) => ({
+        revision: toRevision(response.headers.get('etag')),
+        stored: response.ok ? await response.text() : undefined,
+      }),
+      {},
+      // No plan can have such an id: the import will say so.
+      [400, 404],
+    );
+    if (found.stored === undefined) return undefined;
+    return { revision: found.revision, isSame: plan !== undefined && found.stored === canonical(plan) };
+  }
+
+  async findAny(objectIds: readonly string[]) {
+    const query = new URLSearchParams(objectIds.map((objectId) => ['objectId', objectId]));
+    const page = await this.#api.get<Schemas['PlanPage']>(`/v1/plans?${query}`);
+    return page?.items[0]?.objectId;
+  }
+}
