@@ -1,4 +1,5 @@
 import { baseUrl, useLoaded } from './api.ts';
+import { pick, privateNames } from './location.ts';
 
 /** Released links may have a county without an age. */
 const defaultAge = 40;
@@ -10,7 +11,7 @@ export function readAges(query: URLSearchParams): number[] {
 
 /** Returns what a new search keeps: who looks for a plan, and where. */
 export const keepHousehold = (query: URLSearchParams): URLSearchParams =>
-  new URLSearchParams([...query].filter(([name]) => ['county', 'zipCode', 'age'].includes(name)));
+  pick(query, (name) => ['county', 'zipCode', 'age', ...privateNames].includes(name));
 
 /** Returns the name of the county in the address, such as `Harris County, TX`; empty without one. */
 export function useHousehold(query: URLSearchParams): { readonly place: string } {

@@ -1,44 +1,73 @@
+/**
+ * The state of the page is one list of parameters, such as `zipCode=77004&age=34&income=38000`. Links have it in their
+ * fragment, which browsers send to no server, so they work under any path and in a new tab.
+ */
 import { useEffect, useState } from 'preact/hooks';
+import { upgradeLink } from './released-links.ts';
 
-/** Parameters of the page: the search, and the view. So every state has an address that can be shared. */
+/** Values of parameters. An empty one removes the parameter. */
 export type Query = Readonly<Record<string, string | readonly string[]>>;
+
+/**
+ * What the address bar must not give away to somebody who is sent a copy of it. These parameters are kept with the entry
+ * of the browser's history instead, so they survive a reload and follow the Back button.
+ */
+export const privateNames = [
+  'income',
+  'previousIncome',
+  'householdSize',
+  'care',
+  'services',
+  'usesTobacco',
+  'isTribalMember',
+  'hasNoProgram',
+];
 
 const changed = 'query-changed';
 
-/** Returns the address of the page with other values of these parameters. */
-export function toHref(changes: Query, query = new URLSearchParams(location.search)): string {
+export const pick = (query: URLSearchParams, test: (name: string) => boolean): URLSearchParams =>
+  new URLSearchParams([...query].filter(([name]) => test(name)));
+
+export const toPublic = (query: URLSearchParams): URLSearchParams =>
+  pick(query, (name) => !privateNames.includes(name));
+
+export const readQuery = (): URLSearchParams =>
+  new URLSearchParams(`${location.hash.slice(1)}&${history.state ?? ''}`);
+
+/** Returns a copy with other values of these parameters. */
+export function toQuery(changes: Query, query = readQuery()): URLSearchParams {
   const parameters = new URLSearchParams(query);
   for (const [name, value] of Object.entries(changes)) {
     parameters.delete(name);
     for (const each of [value].flat()) if (each !== '') parameters.append(name, each);
   }
-  return `?${parameters}`;
+  return parameters;
 }
+
+/** Returns a link to the page with other values of these parameters. */
+export const toHref = (changes: Query, query = readQuery()): string => `#${toQuery(changes, query)}`;
 
 export const readPage = (query: URLSearchParams): number =>
   Math.max(Math.floor(Number(query.get('page'))) || 1, 1);
 
-/**
- * Returns what no server may log and no address may give away: income, care and tobacco use. It is kept with the entry
- * of the browser's history, so it survives a reload and follows the Back button.
- */
-export const readPrivate = (): URLSearchParams => new URLSearchParams(history.state ?? '');
+type Method = 'pushState' | 'replaceState';
 
-/** Moves what the sender of a link has chosen to include out of the address. */
-export function adoptFragment(): void {
-  const fragment = new URLSearchParams(location.hash.slice(1));
-  // An identity provider's answer has a `state` and a token, which must never get into a link.
-  if (!location.hash.includes('=') || fragment.has('state')) return;
-  history.replaceState(`${fragment}`, '', location.pathname + location.search);
+function store(query: URLSearchParams, method: Method): void {
+  const shown = `${toPublic(query)}`;
+  const hidden = pick(query, (name) => privateNames.includes(name));
+  history[method](`${hidden}`, '', location.pathname + (shown && `#${shown}`));
 }
 
-/** Changes the state of the page. */
-export function navigate(
-  href: string,
-  how: 'pushState' | 'replaceState' = 'pushState',
-  own = readPrivate(),
-): void {
-  history[how](`${own}`, '', href);
+/** Takes over an address that was opened or typed, which may be of a released version and have a query. */
+export function adoptAddress(): void {
+  const query = new URLSearchParams([...toPublic(upgradeLink(location.search)), ...readQuery()]);
+  // An identity provider's answer that nobody waits for. Its token must never get into a link.
+  store(query.has('id_token') ? new URLSearchParams() : query, 'replaceState');
+}
+
+/** Changes the state of the page to that of a link. */
+export function navigate(href: string, method: Method = 'pushState'): void {
+  store(new URLSearchParams(href.slice(1)), method);
   dispatchEvent(new Event(changed));
 }
 
@@ -49,36 +78,31 @@ export function focusContent(): void {
 }
 
 /** Returns what somebody reads from the top: another view or page of the list. */
-const toView = (search: string): string =>
-  JSON.stringify(
-    ['view', 'list', 'plan', 'cursor', 'page'].map((name) => new URLSearchParams(search).getAll(name)),
-  );
+const toView = (query: URLSearchParams): string =>
+  JSON.stringify(['view', 'list', 'plan', 'cursor', 'page'].map((name) => query.getAll(name)));
 
 /** Returns the parameters of the page, and renders again when they change. */
 export function useQuery(): URLSearchParams {
-  // An object, because a change of what is private leaves the address as it is.
-  const [{ search }, setAddress] = useState({ search: location.search });
+  const [query, setQuery] = useState(readQuery);
   useEffect(() => {
     const ended = new AbortController();
     const { signal } = ended;
-    const update = () => {
-      adoptFragment();
-      setAddress({ search: location.search });
-    };
+    const update = () => setQuery(readQuery());
     const follow = (event: MouseEvent) => {
-      const link = event.target instanceof Element ? event.target.closest('a') : null;
-      const isOwn = link?.getAttribute('href')?.startsWith('?');
-      if (!link || !isOwn || event.ctrlKey || event.metaKey || event.shiftKey || event.button !== 0) return;
+      const href = event.target instanceof Element ? event.target.closest('a')?.getAttribute('href') : '';
+      const isPlain = !(event.ctrlKey || event.metaKey || event.shiftKey || event.button !== 0);
+      if (!href?.startsWith('#') || !isPlain) return;
       event.preventDefault();
-      const before = toView(location.search);
-      navigate(link.href);
-      if (toView(location.search) !== before) focusContent();
+      const before = toView(readQuery());
+      navigate(href);
+      if (toView(readQuery()) !== before) focusContent();
       else document.querySelector<HTMLElement>('main')?.focus({ preventScroll: true });
     };
+    addEventListener('popstate', adoptAddress, { signal });
     addEventListener('popstate', update, { signal });
     addEventListener(changed, update, { signal });
     document.addEventListener('click', follow, { signal });
     return () => ended.abort();
   }, []);
-  return new URLSearchParams(search);
+  return query;
 }

@@ -4,10 +4,9 @@ import { useLoaded } from './api.ts';
 import { Compare } from './compare/compare.tsx';
 import { Finder } from './finder/finder.tsx';
 import { keepHousehold } from './household.ts';
-import { adoptFragment, focusContent, toHref, useQuery } from './location.ts';
+import { adoptAddress, focusContent, toHref, useQuery } from './location.ts';
 import { Loaded } from './parts.tsx';
 import { PlanView } from './plan/plan.tsx';
-import { upgradeLink } from './released-links.ts';
 import { isSearch } from './search/search.ts';
 import { finishSignIn, isPublic, mayHave, readToken, signIn, signOut } from './session.ts';
 
@@ -29,7 +28,7 @@ function App(given: { readonly failure: string | undefined }) {
       </button>
       <header>
         <nav class="top" aria-label="Main">
-          <a class="brand" href={`?${keepHousehold(query)}`}>
+          <a class="brand" href={`#${keepHousehold(query)}`}>
             <svg viewBox="0 0 24 24" aria-hidden="true">
               <path d="M4 6h16M4 12h10M4 18h16" />
               <circle cx="19" cy="12" r="1.5" />
@@ -38,16 +37,16 @@ function App(given: { readonly failure: string | undefined }) {
           </a>
           {isSignedIn && (
             <>
-              <a href={`?${keepHousehold(query)}`} aria-current={toCurrent(!isTool && !isSearch(query))}>
+              <a href={`#${keepHousehold(query)}`} aria-current={toCurrent(!isTool && !isSearch(query))}>
                 Find<span class="wide"> plans</span>
               </a>
-              <a href="?list=all" aria-current={toCurrent(!isTool && isSearch(query))}>
+              <a href="#list=all" aria-current={toCurrent(!isTool && isSearch(query))}>
                 Search<span class="wide"> all plans</span>
               </a>
-              <a href="?view=census" aria-current={toCurrent(view === 'census')}>
+              <a href="#view=census" aria-current={toCurrent(view === 'census')}>
                 Employers
               </a>
-              <a href="?view=position" aria-current={toCurrent(view === 'position')}>
+              <a href="#view=position" aria-current={toCurrent(view === 'position')}>
                 Market<span class="wide"> position</span>
               </a>
               <a
@@ -57,7 +56,7 @@ function App(given: { readonly failure: string | undefined }) {
                 Files
               </a>
               {mayHave('plans:admin') && (
-                <a href="?view=follow" aria-current={toCurrent(view === 'follow')}>
+                <a href="#view=follow" aria-current={toCurrent(view === 'follow')}>
                   Operations
                 </a>
               )}
@@ -123,6 +122,5 @@ const failure = await finishSignIn().then(
   () => undefined,
   (error: unknown) => String(error),
 );
-adoptFragment();
-if (location.search !== '') history.replaceState(history.state, '', `?${upgradeLink(location.search)}`);
+adoptAddress();
 render(<App failure={failure} />, document.body);

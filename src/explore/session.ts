@@ -1,4 +1,5 @@
 import { readClaims } from './claims.ts';
+import { navigate, toHref } from './location.ts';
 
 /*
  * Signs users in with the authorization code flow and PKCE (RFC 7636). The page has the issuer's addresses, whose
@@ -12,10 +13,8 @@ const redirectUri = location.origin + location.pathname;
 interface Attempt {
   readonly state: string;
   readonly verifier: string;
-  /** The query of the page, to return to it. */
-  readonly search: string;
-  /** What the address leaves out: `readPrivate`. */
-  readonly own: string | null;
+  /** The state of the page, to return to it. */
+  readonly href: string;
 }
 
 const toBase64Url = (bytes: Uint8Array) =>
@@ -57,8 +56,7 @@ export async function signIn(): Promise<void> {
   const attempt: Attempt = {
     state: randomText(),
     verifier: randomText(),
-    search: location.search,
-    own: history.state,
+    href: toHref({}),
   };
   const digest = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(attempt.verifier));
   sessionStorage.setItem('attempt', JSON.stringify(attempt));
@@ -83,11 +81,11 @@ export async function signIn(): Promise<void> {
 export async function finishSignIn(): Promise<void> {
   const answer = new URLSearchParams(location.hash.slice(1) || location.search);
   const stored = sessionStorage.getItem('attempt');
-  if (stored === null || !answer.has('state')) return;
+  if (stored === null || !['code', 'id_token', 'error'].some((name) => answer.has(name))) return;
   sessionStorage.removeItem('attempt');
   // Written by `signIn`.
-  const { state, verifier, search, own } = JSON.parse(stored) as Attempt;
-  history.replaceState(own, '', location.pathname + search);
+  const { state, verifier, href } = JSON.parse(stored) as Attempt;
+  navigate(href, 'replaceState');
   const code = answer.get('code');
   const idToken = answer.get('id_token');
   if ((code ?? idToken) === null || answer.get('state') !== state)

@@ -177,7 +177,7 @@ test('a copied link restores the view, with income and care only if she chooses'
   await page.getByLabel('Include income').check();
   const whole = await read();
   await expectGoodView(page);
-  expect(whole).toStartWith(`${plain}#`);
+  expect([plain, whole].map((each) => each.includes('income=38000'))).toEqual([false, true]);
   await page.goto('about:blank');
   await page.goto(plain);
   await heading('These are full prices').waitFor();
@@ -191,6 +191,20 @@ test('a copied link restores the view, with income and care only if she chooses'
   expect(addresses.filter((address) => /38000|income|therap|mental|ozempic/i.test(address ?? ''))).toEqual(
     [],
   );
+});
+
+test('a link in a new tab keeps her price, and no request has the household in its address', async () => {
+  const before = browser.requests.length;
+  const opened = browser.context.waitForEvent('page');
+  await offer('Bayou Lantern Silver').getByRole('link').first().click({ button: 'middle' });
+  const tab = await opened;
+  await tab.getByText(netPremium).first().waitFor();
+  expect(tab.url()).not.toContain('income');
+  await tab.close();
+  const sent = browser.requests
+    .slice(before)
+    .map((each) => [each.url().split('#')[0], each.headers().referer]);
+  expect(sent.join()).not.toMatch(/77004|38000|age=/);
 });
 
 test('includes her children if she says that they get no CHIP', async () => {

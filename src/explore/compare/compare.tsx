@@ -4,7 +4,7 @@ import { listPlans, useLoaded } from '../api.ts';
 import { CopyLink } from '../finder/copy-link.tsx';
 import { FictionalNote, OfferNotes } from '../finder/notes.tsx';
 import { findOffer, findRenewal, isQuoted, listVariantIds } from '../finder/quotes.ts';
-import { readPrivate, toHref } from '../location.ts';
+import { toHref } from '../location.ts';
 import { Link, Loaded, Metal, toCount, useTitle } from '../parts.tsx';
 import { toggle } from '../search/search.ts';
 import { maxCompared } from './compared.tsx';
@@ -15,7 +15,7 @@ import { type Cell, type Compared, type Comparison, findNewestQuote, listCaveats
 /** Compares up to four plans, and each with itself a year earlier. It prints as a proposal. */
 export function Compare({ query }: { readonly query: URLSearchParams }) {
   const ids = query.getAll('plan').slice(0, maxCompared);
-  const found = useLoaded((signal) => load(ids, query, signal), `${query}#${readPrivate()}`);
+  const found = useLoaded((signal) => load(ids, query, signal), `${query}`);
   const title = `Compare ${toCount(ids.length, 'plan')}`;
   useTitle(title);
   // The current plan is last year's, and cannot be chosen.

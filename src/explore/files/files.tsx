@@ -143,7 +143,7 @@ function Download({ query, state }: { readonly query: URLSearchParams; readonly 
       <h2 id="download">Download plans to edit</h2>
       <p>
         {words === '' ? 'All plans' : `The plans in your list: ${words}`}.{' '}
-        {words !== '' && <a href="?view=files">All plans</a>}{' '}
+        {words !== '' && <a href="#view=files">All plans</a>}{' '}
         <Link to={{ view: '', list: 'all' }}>Choose others</Link>
       </p>
       <Loaded of={found}>

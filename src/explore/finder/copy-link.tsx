@@ -1,13 +1,13 @@
 import { useState } from 'preact/hooks';
-import { readPrivate } from '../location.ts';
+import { readQuery, toPublic } from '../location.ts';
 import { openSheet, Sheet } from '../sheet.tsx';
 
-/** Offers the address of the view. What is private goes into its fragment, and only if the sender says so. */
+/** Offers the address of the view. What is private is included only if the sender says so. */
 export function CopyLink() {
   const [isPrivateIncluded, setPrivateIncluded] = useState(false);
   const [copied, setCopied] = useState({ link: '', status: '' });
-  const { origin, pathname, search } = location;
-  const link = origin + pathname + search + (isPrivateIncluded ? `#${readPrivate()}` : '');
+  const query = isPrivateIncluded ? readQuery() : toPublic(readQuery());
+  const link = `${location.origin}${location.pathname}#${query}`;
   const copy = async () => {
     try {
       await navigator.clipboard.writeText(link);

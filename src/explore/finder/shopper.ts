@@ -1,9 +1,9 @@
-/** Who shops for a plan. The place and the ages are in the address; all else is private (`location.ts`). */
+/** Who shops for a plan. All but the place and the ages is private (`location.ts`). */
 import { careYears } from '../../plan/care-years.ts';
 import { toMoney } from '../../plan/cost-sharing.ts';
 import type { Care, CareYearName } from '../../plan/types.ts';
 import { readAges } from '../household.ts';
-import { navigate, type Query, readPrivate, toHref } from '../location.ts';
+import { navigate, type Query, toHref } from '../location.ts';
 
 export interface Person {
   readonly age: number;
@@ -44,19 +44,18 @@ export const toIncome = (text: string): number | undefined => toNumber(text.repl
 const split = (list: string): string[] => list.split(',').filter(Boolean);
 
 export function readShopper(query: URLSearchParams): Shopper {
-  const own = readPrivate();
-  const services = own.get('services') ?? query.get('service');
+  const services = query.get('services') ?? query.get('service');
   return {
     people: readAges(query).map((age, index) => ({
       age,
-      usesTobacco: own.has('usesTobacco', `${index}`),
-      isTribalMember: own.has('isTribalMember', `${index}`),
-      hasNoProgram: own.has('hasNoProgram', `${index}`),
-      care: parseCare(own.getAll('care')[index] ?? defaultCare),
+      usesTobacco: query.has('usesTobacco', `${index}`),
+      isTribalMember: query.has('isTribalMember', `${index}`),
+      hasNoProgram: query.has('hasNoProgram', `${index}`),
+      care: parseCare(query.getAll('care')[index] ?? defaultCare),
     })),
-    income: toNumber(own.get('income')),
-    previousIncome: toNumber(own.get('previousIncome')),
-    householdSize: toNumber(own.get('householdSize')),
+    income: toNumber(query.get('income')),
+    previousIncome: toNumber(query.get('previousIncome')),
+    householdSize: toNumber(query.get('householdSize')),
     services: services === null ? defaultServices : split(services),
   };
 }
@@ -66,16 +65,22 @@ export function changeShopper(
   { people, income, previousIncome, householdSize, services }: Shopper,
   changes: Query = {},
 ): void {
-  const own = new URLSearchParams({ services: services.join() });
-  if (income !== undefined) own.set('income', `${income}`);
-  if (income !== undefined && previousIncome !== undefined) own.set('previousIncome', `${previousIncome}`);
-  if (householdSize !== undefined) own.set('householdSize', `${householdSize}`);
-  for (const [index, person] of people.entries()) {
-    own.append('care', writeCare(person.care));
-    for (const flag of flags) if (person[flag]) own.append(flag, `${index}`);
-  }
-  const age = people.map((person) => `${person.age}`);
-  navigate(toHref({ ...changes, age, page: '', service: '' }), 'pushState', own);
+  const flagged = (flag: (typeof flags)[number]) =>
+    people.flatMap((person, at) => (person[flag] ? `${at}` : []));
+  navigate(
+    toHref({
+      ...changes,
+      age: people.map(({ age }) => `${age}`),
+      income: `${income ?? ''}`,
+      previousIncome: income === undefined ? '' : `${previousIncome ?? ''}`,
+      householdSize: `${householdSize ?? ''}`,
+      care: people.map(({ care }) => writeCare(care) || ','),
+      services: services.join() || ',',
+      ...Object.fromEntries(flags.map((flag) => [flag, flagged(flag)])),
+      page: '',
+      service: '',
+    }),
+  );
 }
 
 export function describeShopper({ people, income, householdSize }: Shopper, place: string | null): string {

@@ -36,7 +36,7 @@ export function PositionTable(given: { readonly rows: readonly Row[]; readonly p
             return (
               <tr key={`${plan.objectId} ${position?.ratingArea} ${premium}`}>
                 <th scope="row">
-                  <a href={`?${new URLSearchParams({ list: 'all', plan: plan.objectId })}`}>{nameOf(plan)}</a>
+                  <a href={`#${new URLSearchParams({ list: 'all', plan: plan.objectId })}`}>{nameOf(plan)}</a>
                   <span class="about row">
                     <Metal level={plan.metalLevel} variant={plan.variant} />
                     <small>{[plan.issuer, plan.planType].filter(Boolean).join(' · ')}</small>

@@ -1,5 +1,5 @@
 import { listPlans, useLoaded } from '../api.ts';
-import { type Query, toHref } from '../location.ts';
+import { type Query, toQuery } from '../location.ts';
 import { Link, Metal } from '../parts.tsx';
 import { openSheet } from '../sheet.tsx';
 import { findMeant, selectService } from './form.tsx';
@@ -39,7 +39,7 @@ export function Empty(given: {
   const ways = hopeless.length > 1 ? [together] : single;
   const found = useLoaded(async (signal) => {
     const tried = ways.map(async (way) => {
-      const other = new URLSearchParams(toHref({ ...way.without, cursor: '' }, query));
+      const other = toQuery({ ...way.without, cursor: '' }, query);
       const request = { ...readSearch(other), include: ['total' as const], limit: 3 };
       const { items, total = 0 } = await listPlans(request, signal);
       return { ...way, items, total };
@@ -73,7 +73,7 @@ export function Empty(given: {
         <button class="phone" type="button" onClick={() => openSheet('filters')}>
           Filters
         </button>
-        <a href="?list=all">Clear filters</a>
+        <a href="#list=all">Clear filters</a>
       </p>
       {meant.value !== undefined && meant.value.planNames.length + meant.value.services.length > 0 && (
         <p>

@@ -28,7 +28,7 @@ export function SearchView({ query }: { readonly query: URLSearchParams }) {
   useLayoutEffect(() => {
     if (found.error === undefined || found.value === undefined) return;
     // The address and all filters show the search whose list is still there.
-    setFailure({ error: found.error, href: `?${query}` });
+    setFailure({ error: found.error, href: `#${query}` });
     navigate(toHref({ compare }, found.value.query), 'replaceState');
   }, [found.error]);
   useLayoutEffect(() => setFailure(undefined), [found.value]);
