@@ -459,6 +459,23 @@ test('a rate table changes only the rates that it mentions', async () => {
   expect(bodies()[0].premiums).toEqual([{ ratingArea: 1, counties: ['48201'], prices: { 0: 305, 21: 400 } }]);
 });
 
+test('the order of stored rates is not a change, whoever has stored them', async () => {
+  const rates = join(folder, 'rates.csv');
+  await Bun.write(
+    rates,
+    'plan,planYear,ratingArea,counties,age 0\nP,2026,10,48201 48157,400\nP,2026,8,48113,410',
+  );
+  const text = table.slice(0, table.indexOf('Q,'));
+  await run(text, rates);
+  const [plan] = bodies();
+  plan.premiums.reverse()[0].counties.reverse();
+  await changeAs('ann', JSON.stringify(plan));
+  for (const options of [[], ['--replace'], ['--replace', '--overwrite']]) {
+    const { code, output } = await run(text, rates, ...options);
+    expect([code, output, bodies()]).toEqual([0, expect.stringContaining('1 unchanged'), [plan]]);
+  }
+});
+
 test('says so if variant 01 keeps its rates while another variant gets new ones', async () => {
   const rates = join(folder, 'rates.csv');
   const importWith = async (copay: string, rate: number) => {

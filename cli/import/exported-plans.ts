@@ -50,13 +50,12 @@ export class ExportedPlans implements StoredPlans {
     return { revision: stored.revision, isSame: plan !== undefined && stored.hash === hash(plan) };
   }
 
-  async findSame(plan: Plan) {
+  async isReadable() {
     try {
-      const found = await this.find(plan.objectId, plan);
-      return found?.isSame ? found.revision : undefined;
+      await this.#load();
+      return true;
     } catch (error) {
-      // A token that may only write can still import.
-      if (error instanceof CliError) return undefined;
+      if (error instanceof CliError) return false;
       throw error;
     }
   }

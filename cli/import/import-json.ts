@@ -54,14 +54,14 @@ async function readMarkets(
   const file = new PlanFile(openSource(path), 0, maxLineBytes);
   const declarations = new Declarations('whole');
   const stored = new ExportedPlans(api, signal);
-  let isStored = true;
+  let isStored = await stored.isReadable();
   const refuse = (reason: string) =>
     new CliError(`Nothing was imported, because the file cannot be a whole market. ${reason}`);
   for await (const { number, bytes } of file.lines()) {
     signal.throwIfAborted();
     const line = readPlanLine(bytes);
     if ('problem' in line) throw refuse(`Line ${number}: ${line.problem}`);
-    isStored &&= line.plan !== undefined && (await stored.findSame(line.plan)) !== undefined;
+    isStored &&= line.plan !== undefined && (await stored.find(line.objectId, line.plan))?.isSame === true;
     if (line.plan === undefined) continue;
     if (declarations.addPlan(line.plan) === undefined && countsTowardBenchmark(findKind(line.plan)))
       throw refuse(`Line ${number}: The plan has no state or planYear.`);

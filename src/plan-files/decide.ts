@@ -1,6 +1,7 @@
 import { canonical } from '../json/canonical.ts';
 import { type ChangeLine, describeRevisions, findChanges, removed } from '../plan/describe.ts';
 import { mergePlans } from '../plan/merge.ts';
+import { areSameRates } from '../plan/stated-rates.ts';
 import type { Plan } from '../plan/types.ts';
 import type { StoredPlan } from './layout.ts';
 import type { NewestPlan, Revisions } from './revisions.ts';
@@ -14,11 +15,8 @@ export interface StoredPlans {
     objectId: string,
     plan: Plan | undefined,
   ): Promise<{ readonly revision: number; readonly isSame: boolean } | undefined>;
-  /**
-   * Returns the revision of a stored plan that is the same as this one; undefined if there is none, or the caller may not
-   * read it. Absent where that would take too long.
-   */
-  findSame?(plan: Plan): Promise<number | undefined>;
+  /** Whether the caller may read stored plans. A token that may only write can still add plans. */
+  isReadable(): Promise<boolean>;
   /** Returns the id of one of these plans that is stored; undefined if none is. */
   findAny(objectIds: readonly string[]): Promise<string | undefined>;
   /** Lists the organization's plans. Absent where that would take too long. */
@@ -87,42 +85,41 @@ export async function decideNew(
 ): Promise<Decision> {
   const { objectId } = stated;
   const { plan, cells } = stated.convert();
-  if (compares && plan !== undefined) {
-    const revision = await stored?.findSame?.(plan);
-    if (revision !== undefined)
-      return {
-        objectId,
-        label: toLabel(objectId, plan),
-        kind: 'unchanged',
-        plan,
-        revision,
-        cells,
-        notes: [],
-      };
+  // The API compares bytes. An export may word prices differently, and stored rates may be in another order.
+  const mayLookDifferent = stated.revision !== undefined || (plan?.premiums?.length ?? 0) > 1;
+  const found =
+    (compares || mayLookDifferent) && (await stored?.isReadable()) && (await stored?.find(objectId, plan));
+  if (found) {
+    if (found.isSame && plan !== undefined) return { ...toUnchanged(plan, found.revision), cells };
+    const former = await stored?.revisions.readPlan(objectId, found.revision);
+    if (former !== undefined && agreesWith(stated, former)) return toUnchanged(former, found.revision);
   }
-  const same = stated.revision === undefined ? undefined : await findUnedited(stated, plan, stored);
-  if (same !== undefined)
-    return { objectId, label: toLabel(objectId, same), kind: 'unchanged', plan: same, cells: [], notes: [] };
   const decision = await toNew(stated, plan, cells, stored);
   if (plan !== undefined || (await stored?.find(objectId, plan)) === undefined) return decision;
   // A new plan would need more columns than this one.
   return { ...decision, kind: 'kept', cells: [], notes: [{ text: 'already stored', remedy: 'replace' }] };
 }
 
-/** Returns the stored plan if the file is an unedited export of it. A table may word prices and ages differently. */
-async function findUnedited(
-  stated: StatedPlan,
-  plan: Plan | undefined,
-  stored: StoredPlans | undefined,
-): Promise<Plan | undefined> {
-  const found = await stored?.find(stated.objectId, plan);
-  if (found === undefined || found.isSame) return undefined;
-  const former = await stored?.revisions.readPlan(stated.objectId, found.revision);
-  if (former === undefined) return undefined;
-  const { plan: said, cells } = stated.convert(former);
-  return cells.length === 0 && said !== undefined && canonical(said) === canonical(former)
-    ? former
-    : undefined;
+/** Whether a stored plan has all that the file states, and no other benefits or rates. */
+function agreesWith(stated: StatedPlan, stored: Plan): boolean {
+  const { plan, cells, missing } = stated.convert(stored);
+  return plan !== undefined && cells.length + missing.length === 0 && areSamePlans(plan, stored);
+}
+
+const areSamePlans = ({ premiums: a, ...one }: Plan, { premiums: b, ...other }: Plan): boolean =>
+  canonical(one) === canonical(other) && areSameRates(a, b);
+
+function toUnchanged(plan: Plan, revision: number): Decision {
+  const { objectId } = plan;
+  return {
+    objectId,
+    label: toLabel(objectId, plan),
+    kind: 'unchanged',
+    plan,
+    revision,
+    cells: [],
+    notes: [],
+  };
 }
 
 async function toNew(
@@ -166,10 +163,7 @@ export async function decide(stated: StatedPlan, stored: StoredPlans, rules: Rul
       'not imported, because it was deleted after the export. To create it again, clear its revision';
     return { objectId, label: decision.label, kind: 'kept', cells, notes: [{ text: note }] };
   }
-  if (found.isSame && plan !== undefined && cells.length === 0) {
-    const label = toLabel(objectId, plan);
-    return { objectId, label, kind: 'unchanged', plan, revision: found.revision, cells, notes: [] };
-  }
+  if (found.isSame && plan !== undefined && cells.length === 0) return toUnchanged(plan, found.revision);
   const newest = await stored.revisions.readNewest(objectId, found.revision);
   const common = { objectId, label: toLabel(objectId, newest.plan), former: newest.plan };
   const keep = (all: readonly UnreadableCell[], reason: string, remedy?: Note['remedy']): Decision => {
@@ -177,7 +171,9 @@ export async function decide(stated: StatedPlan, stored: StoredPlans, rules: Rul
     return { ...common, kind: 'kept', cells: all, notes: [note] };
   };
   if (revision !== newest.revision && !rules.overwrites && newest.actor !== rules.subject)
-    return keep([], `${newest.actor ?? 'someone else'} has changed it`, 'overwrite');
+    return agreesWith(stated, newest.plan)
+      ? toUnchanged(newest.plan, newest.revision)
+      : keep([], `${newest.actor ?? 'someone else'} has changed it`, 'overwrite');
   const base = await readBase(stated, newest, stored.revisions, rules.subject);
   if (base === undefined)
     return keep(cells, `it never had revision r${revision}. Export it again, or clear that column`);
@@ -197,7 +193,7 @@ export async function decide(stated: StatedPlan, stored: StoredPlans, rules: Rul
   const missing = mine.missing.join(', ');
   return {
     ...common,
-    kind: canonical(merged.plan) === canonical(newest.plan) ? 'unchanged' : 'changed',
+    kind: areSamePlans(merged.plan, newest.plan) ? 'unchanged' : 'changed',
     plan: merged.plan,
     revision: newest.revision,
     cells: mine.cells,

@@ -48,9 +48,15 @@ export function toStatedRates(premium: Premium): StatedRates {
   };
 }
 
-/** Compares the rate of every age, however it is stored. */
+/** Compares the rate of every age, however it is stored. The order of rating areas and places does not count. */
 export const areSameRates = (a: readonly Premium[] = [], b: readonly Premium[] = []): boolean =>
-  canonical(a.map(toStatedRates)) === canonical(b.map(toStatedRates));
+  a === b || String(a.map(toComparable).sort()) === String(b.map(toComparable).sort());
+
+function toComparable(premium: Premium): string {
+  const { counties = [], zipCodes = {} } = premium;
+  const parts = Object.entries(zipCodes).map(([county, codes]) => `${county} ${codes.toSorted()}`);
+  return canonical({ ...toStatedRates(premium), counties: counties.toSorted(), zipCodes: parts.sort() });
+}
 
 /** Puts stated rates over stored ones, whose dates stay. `lacking` names what stays because the file lacks it. */
 export function applyRates(

@@ -126,6 +126,8 @@ export class SinglePlans implements StoredPlans {
     this.#api = api;
   }
 
+  readonly isReadable = async () => true;
+
   async find(objectId: string, plan: Plan | undefined) {
     const found = await this.#api.request(
       toPlanPath(objectId),
