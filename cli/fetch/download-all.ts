@@ -58,6 +58,7 @@ async function downloadWithProgress({ name, url }: Source, path: string, signal:
       signal,
       check: (part) => checkFile(part, name),
       onProgress: (done, total) => bar.at({ done, total, text: `${name}, ${formatSize(done)}` }),
+      onWait: (ms) => bar.say(`${name}: the server is busy. Trying again in ${Math.ceil(ms / 1_000)} s …`),
     });
     const day = new Date(lastModified ?? '').toJSON()?.slice(0, 10);
     const published = day === undefined ? '' : `, published ${day}`;

@@ -19,6 +19,7 @@ async function setUp() {
     signal: new AbortController().signal,
     check: async () => {},
     onProgress: () => {},
+    onWait: () => {},
   };
   /** Interrupts a download after 400 bytes. */
   const begin = async () => {
@@ -65,31 +66,63 @@ test.each([
 });
 
 test.each([
-  ['honors', false, [200, 200]],
-  ['ignores', true, [200, 206, 200]],
-])('two versions are never joined if the server %s If-Range', async (_, ignoresIfRange, statuses) => {
-  const { server, job, begin, read } = await setUp();
-  await begin();
-  server.publish('file', second);
-  server.faults.push({ ignoresIfRange });
-  await download(job);
-  expect([server.statuses, await read()]).toEqual([statuses, second]);
-});
+  ['honors', 'strong', [200, 200]],
+  ['ignores', 'strong', [200, 206, 200]],
+  ['ignores', 'none', [200, 206, 200]],
+])(
+  'two versions are never joined if the server %s If-Range (entity tag: %s)',
+  async (way, etag, statuses) => {
+    const { server, job, begin, read } = await setUp();
+    server.etag = etag;
+    await begin();
+    server.publish('file', second);
+    server.faults.push({ ignoresIfRange: way === 'ignores' });
+    await download(job);
+    expect([server.statuses, await read()]).toEqual([statuses, second]);
+  },
+);
 
-test('a broken connection and a server error are retried, but a missing file is not', async () => {
+test('a broken connection, 408 and 429 are retried, but a missing file is not', async () => {
   const { server, job, read } = await setUp();
-  server.faults.push({ breaksAfter: 300 }, { status: 503 });
+  server.faults.push({ breaksAfter: 300 }, { status: 408 }, { status: 429 });
   await download(job);
   expect(await read()).toBe(first);
   await expect(download({ ...job, url: `${server.url}/other` })).rejects.toThrow('responded 404');
-  expect(server.statuses.slice(1)).toEqual([503, expect.any(Number), 404]);
+  expect(server.statuses.slice(1)).toEqual([408, 429, expect.any(Number), 404]);
+});
+
+test('attempts that get further are not counted', async () => {
+  const { server, job, read } = await setUp();
+  server.faults.push(...Array(6).fill({ stallsAfter: 100 }), { status: 503 });
+  await download({ ...job, onProgress: (bytes) => bytes <= 600 && server.disconnect() });
+  expect([server.statuses, await read()]).toEqual([[200, ...Array(5).fill(206), 503, 206], first]);
+});
+
+test.each([
+  [{ 'retry-after': '120' }],
+  [{ 'retry-after': 'Thu, 01 Oct 2020 00:02:00 GMT', date: 'Thu, 01 Oct 2020 00:00:00 GMT' }],
+])('no request follows %j for two minutes', async (headers) => {
+  const { server, job } = await setUp();
+  server.faults.push({ status: 429, headers });
+  const controller = new AbortController();
+  // Longer than the first backoff.
+  const onWait = (ms) => setTimeout(() => controller.abort(new Error(`Waiting for ${ms} ms.`)), 200);
+  await expect(download({ ...job, signal: controller.signal, onWait })).rejects.toThrow('for 120000 ms');
+  expect(server.statuses).toEqual([429]);
+});
+
+test('a pause of more than five minutes is left to the user', async () => {
+  const { server, job } = await setUp();
+  server.faults.push({ status: 503, headers: { 'retry-after': '3600' } });
+  await expect(download(job)).rejects.toThrow('asks to try again in 60 minutes');
 });
 
 test('a file that stays short or fails its check never replaces the earlier copy', async () => {
   const { server, job, read, list } = await setUp();
   await download(job);
   server.publish('file', second);
-  server.faults.push(...Array(4).fill({ breaksAfter: 100 }));
+  server.etag = 'weak';
+  server.faults.push(...Array(5).fill({ breaksAfter: 100 }));
   await expect(download(job)).rejects.toThrow();
   const check = () => Promise.reject(new Error('damaged'));
   await expect(download({ ...job, check })).rejects.toThrow('damaged');

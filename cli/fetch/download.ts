@@ -9,7 +9,10 @@ import { toReason } from '../../src/lib/error-reason.ts';
 import { hidePasswords } from '../../src/lib/hide-passwords.ts';
 import { backoffMs } from '../../src/lib/retry.ts';
 
-const maxAttempts = 4;
+/** In a row, without getting further. */
+const maxFailures = 4;
+/** The longest `Retry-After` that is waited for. */
+const maxWaitMs = 300_000;
 /** The largest public file has less than a tenth of this. */
 const maxBytes = 2 ** 30;
 const maxSilenceMs = 60_000;
@@ -34,6 +37,8 @@ export interface Download {
   /** Throws if the complete file at this path is not what it should be. */
   check(path: string): Promise<void>;
   onProgress(bytes: number, total: number | undefined): void;
+  /** The server has asked for a pause. */
+  onWait(ms: number): void;
 }
 
 export interface Downloaded {
@@ -43,6 +48,16 @@ export interface Downloaded {
 
 /** A failure that another attempt would repeat. */
 class Refusal extends Error {}
+
+/** A response that says to try again later. */
+class Busy extends Error {
+  readonly waitMs: number;
+
+  constructor(reason: string, waitMs: number) {
+    super(reason);
+    this.waitMs = waitMs;
+  }
+}
 
 /** Downloads a file unless the copy is current. Rejects with the reason, and keeps what can be resumed. */
 export async function download(job: Download): Promise<Downloaded> {
@@ -69,24 +84,36 @@ export async function readKept({ url, path }: Pick<Download, 'url' | 'path'>): P
 }
 
 async function receiveWithRetries(job: Download, kept: Version | undefined): Promise<Version | undefined> {
-  for (let attempt = 1; ; attempt++) {
+  // A download that starts over makes progress only where it passes the earlier attempts.
+  let furthest = 0;
+  for (let failures = 1; ; failures++) {
+    let hasProgress = false;
     const stop = new AbortController();
-    const silence = setTimeout(() => stop.abort(new Refusal('nothing arrived for a minute')), maxSilenceMs);
+    const silence = setTimeout(
+      () => stop.abort(new (hasProgress ? Error : Refusal)('nothing arrived for a minute')),
+      maxSilenceMs,
+    );
     const onProgress: Download['onProgress'] = (bytes, total) => {
       silence.refresh();
+      hasProgress ||= bytes > furthest;
+      furthest = Math.max(furthest, bytes);
       job.onProgress(bytes, total);
     };
+    let waitMs = 0;
     try {
       return await receive({ ...job, onProgress, signal: AbortSignal.any([job.signal, stop.signal]) }, kept);
     } catch (error) {
       job.signal.throwIfAborted();
-      if (error instanceof Refusal || attempt === maxAttempts) throw error;
+      if (hasProgress) failures = 0;
+      if (error instanceof Refusal || failures === maxFailures) throw error;
+      if (error instanceof Busy) waitMs = error.waitMs;
     } finally {
       clearTimeout(silence);
       // Closes a response that was not read.
       stop.abort();
     }
-    await delay(backoffMs(attempt), job.signal);
+    if (waitMs > 0) job.onWait(waitMs);
+    await delay(Math.max(waitMs, backoffMs(failures)), job.signal);
   }
 }
 
@@ -116,21 +143,38 @@ async function receive(job: Download, kept: Version | undefined): Promise<Versio
     await discardPart(job);
     return await receive(job, kept);
   }
-  if (status !== 200) {
-    const reason = `the server responded ${status} ${response.statusText}`.trim();
-    throw status >= 500 ? new Error(reason) : new Refusal(reason);
-  }
+  if (status !== 200) throw toFailure(response);
   const version = toVersion(job.url, response);
   await discardPart(job);
   await writeVersion(part, version);
   return await append(job, response, version);
 }
 
-/** Checks the version, too, because some servers ignore `If-Range`. */
+function toFailure({ status, statusText, headers }: Response): Error {
+  const reason = `the server responded ${status} ${statusText}`.trim();
+  if (status < 500 && status !== 408 && status !== 429) return new Refusal(reason);
+  const waitMs = readRetryAfterMs(headers);
+  if (waitMs <= maxWaitMs) return new Busy(reason, waitMs);
+  return new Refusal(`${reason} and asks to try again in ${Math.ceil(waitMs / 60_000)} minutes`);
+}
+
+/** RFC 9110, 10.2.3: a number of seconds, or a date by the server's clock. Returns 0 if there is neither. */
+function readRetryAfterMs(headers: Headers): number {
+  const value = headers.get('retry-after') ?? '';
+  if (/^\d+$/.test(value)) return Number(value) * 1_000;
+  const nowMs = Date.parse(headers.get('date') ?? '') || Date.now();
+  return Math.max(Date.parse(value) - nowMs, 0) || 0;
+}
+
+/**
+ * Checks the version, too, because some servers ignore `If-Range`. RFC 9110, 15.3.7: a 206 repeats the entity tag but
+ * should leave out `Last-Modified`, and it may have only the beginning of what was asked for.
+ */
 function isRest({ status, headers }: Response, begun: Version, offset: number): boolean {
-  const validator = headers.get(begun.etag === undefined ? 'last-modified' : 'etag');
-  const rest = `bytes ${offset}-${Number(begun.bytes) - 1}/${begun.bytes}`;
-  return status === 206 && validator === begun.ifRange && headers.get('content-range') === rest;
+  const validator =
+    begun.etag === undefined ? (headers.get('last-modified') ?? begun.lastModified) : headers.get('etag');
+  const range = new RegExp(`^bytes ${offset}-\\d+/(?:${begun.bytes}|\\*)$`, 'i');
+  return status === 206 && validator === begun.ifRange && range.test(headers.get('content-range') ?? '');
 }
 
 function toVersion(url: string, { headers }: Response): Version {

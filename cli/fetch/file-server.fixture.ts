@@ -5,6 +5,7 @@ import { atEnd } from '../../test/support/at-end.ts';
 
 interface Fault {
   readonly status?: number;
+  readonly headers?: Readonly<Record<string, string>>;
   readonly breaksAfter?: number;
   readonly stallsAfter?: number;
   readonly announces?: number;
@@ -20,6 +21,7 @@ export class FileServer {
   readonly statuses: number[] = [];
   readonly files = new Map<string, { readonly body: Buffer; readonly version: number }>();
   #version = 0;
+  #last: ServerResponse | undefined;
 
   static async start(): Promise<FileServer> {
     const files = new FileServer();
@@ -34,18 +36,25 @@ export class FileServer {
     this.files.set(name, { body: Buffer.from(body), version: ++this.#version });
   }
 
+  /** Closes the connection of the last request. */
+  disconnect(): void {
+    this.#last?.destroy();
+  }
+
   #answer({ url = '', headers }: IncomingMessage, response: ServerResponse): void {
+    this.#last = response;
     const fault = this.faults.shift() ?? {};
     const begin = (status: number) => {
       this.statuses.push(status);
-      return response.writeHead(status);
+      return response.writeHead(status, fault.headers);
     };
     const file = this.files.get(new URL(url, this.url).pathname.slice(1));
     if (file === undefined || fault.status !== undefined) return void begin(fault.status ?? 404).end();
     const { body, version } = file;
     const etag = { strong: `"${version}"`, weak: `W/"${version}"`, none: undefined }[this.etag];
     const lastModified = new Date(Date.UTC(2020, 9, version)).toUTCString();
-    response.setHeader('last-modified', lastModified);
+    // RFC 9110, 15.3.7.
+    if (headers['if-range'] !== lastModified) response.setHeader('last-modified', lastModified);
     if (etag !== undefined) response.setHeader('etag', etag);
     const validator = etag ?? lastModified;
     if ((headers['if-none-match'] ?? headers['if-modified-since']) === validator)
