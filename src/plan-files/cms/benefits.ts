@@ -2,9 +2,11 @@
 import type { Price } from '../../plan/cost-sharing.ts';
 import { type BenefitDraft, present } from '../../plan/make.ts';
 import { assignCodes, toServiceCode } from '../../plan/service-codes.ts';
+import type { Finding } from '../layout.ts';
 import { type Limit, readCovered, readLimit, readText, readYesNo, saysNothing } from '../sheets/cells.ts';
-import type { Parse, Row, TableRow, UnreadableCell } from '../sheets/row.ts';
+import { nameTable, type Parse, type Row, type TableRow, type UnreadableCell } from '../sheets/row.ts';
 import type { CmsColumns } from './columns.ts';
+import type { CmsFile } from './kinds.ts';
 import { readName } from './values.ts';
 
 /** Returns the columns with the price of a benefit in a network tier. */
@@ -32,6 +34,23 @@ const benefitColumns = [
   'Explanation',
   ...[firstTier, ...otherTiers.map(([, columns]) => columns)].flatMap(Object.values<string>),
 ];
+
+/** Missing prices are a fault, except in the files of state-based exchanges, whose column names have spaces. */
+export function checkPriceColumns({ table, header, columns }: CmsFile): Finding[] {
+  const column = `${firstTier.copay} or ${firstTier.coinsurance}`;
+  if (columns.findMissing([column]) === undefined) return [];
+  if (/[ _]/.test(header.texts[columns.get('BenefitName')]?.trim() ?? '')) {
+    const text = `${nameTable(table)} has no copays or coinsurance, which CMS does not publish for state-based exchanges. The plans show only which services they cover.`;
+    return [{ kind: 'note', text }];
+  }
+  const problem = 'is missing, so benefits have no prices';
+  return [
+    {
+      kind: 'cell',
+      cell: { file: table.file, sheet: table.sheet, row: header.row, column, value: '', problem },
+    },
+  ];
+}
 
 /** The files of a year have 1.5 million benefits, most of them many times. Plans share those that are the same. */
 export class Benefits {

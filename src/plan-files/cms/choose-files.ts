@@ -7,6 +7,8 @@ export interface PremiumFiles {
   readonly rates: CmsFile;
   readonly serviceAreas: CmsFile;
   readonly ratingAreas: readonly CmsFile[];
+  /** Whether the rates come with their plans. Rates alone may be a correction for one of a state's rating areas. */
+  readonly hasPlans: boolean;
 }
 
 /** The files of one import. Without one of them, stored plans keep what it would state. */
@@ -17,6 +19,7 @@ export interface CmsFiles {
   readonly premiums: PremiumFiles | undefined;
   readonly crosswalk: CmsFile | undefined;
   readonly zipCodes: CmsFile | undefined;
+  readonly skipped: readonly CmsFile[];
 }
 
 /**
@@ -34,39 +37,43 @@ export function chooseCmsFiles(files: readonly CmsFile[]): CmsFiles {
     const [file, other] = findAll(name);
     return other === undefined ? file : refuse('Import only one file of each kind.');
   };
-  if (find('Business Rules') !== undefined)
-    refuse('Planbase does not read business rules. Leave that file out.');
-
-  const [rates, serviceAreas] = [find('Rate'), find('Service Area')];
-  const landscapes = findAll('landscape');
-  const ratingAreas = [...findAll('Rating Areas'), ...landscapes];
-  if (landscapes.length === files.length)
-    refuse(
-      'It has too few ages and services for plans: import it with the CMS Public Use Files, for its rating areas.',
-    );
-  const hasPremiums = rates !== undefined && serviceAreas !== undefined && ratingAreas.length > 0;
-  if (!hasPremiums && (rates ?? serviceAreas ?? ratingAreas[0]) !== undefined)
-    refuse(
-      'Premiums need three files together: Rate, Service Area, and the landscape file or a table of rating areas.',
-    );
+  const skipped = files.filter(({ kind }) => 'isSkipped' in kind);
+  if (skipped.length === files.length)
+    refuse('Planbase does not need it: import the files with plans, benefits, rates, and service areas.');
 
   const [plans, benefits, networks] = [
     find('Plan Attributes'),
     find('Benefits and Cost Sharing'),
     find('Network'),
   ];
+  const [rates, serviceAreas] = [find('Rate'), find('Service Area')];
+  const landscapes = findAll('landscape');
+  const ratingAreas = [...findAll('Rating Areas'), ...landscapes];
+  if (landscapes.length + skipped.length === files.length)
+    refuse(
+      'It has too few ages and services for plans: import it with the CMS Public Use Files, for its rating areas.',
+    );
+  const hasPlans = plans !== undefined;
+  const hasPremiums =
+    rates !== undefined && serviceAreas !== undefined && (hasPlans || ratingAreas.length > 0);
+  if (!hasPremiums && (rates ?? serviceAreas ?? ratingAreas[0]) !== undefined)
+    refuse(
+      'Premiums need three files together: Rate, Service Area, and the landscape file or a table of rating areas.',
+    );
+
   if (plans === undefined ? benefits !== undefined : benefits === undefined && !hasPremiums)
     refuse('Plans need two files together: Plan Attributes, and Benefits and Cost Sharing.');
   if (plans === undefined && networks !== undefined) refuse('Networks need the Plan Attributes file.');
 
-  for (const file of files) requireColumns(file);
+  for (const file of files) if (!skipped.includes(file)) requireColumns(file);
   return {
     plans,
     benefits,
     networks,
-    premiums: hasPremiums ? { rates, serviceAreas, ratingAreas } : undefined,
+    premiums: hasPremiums ? { rates, serviceAreas, ratingAreas, hasPlans } : undefined,
     crosswalk: find('Plan ID Crosswalk'),
     zipCodes: find('Census ZIP code'),
+    skipped,
   };
 }
 

@@ -4,7 +4,7 @@ import { CmsColumns, listNames, normalize } from './columns.ts';
 
 /**
  * The CMS Public Use Files, and the tables that go with them. A table is of the first kind whose `marks` it has. Without
- * one of the columns in `needs`, plans would be wrong.
+ * one of the columns in `needs`, plans would be wrong. A kind that `isSkipped` has nothing that Planbase stores.
  */
 const kinds = [
   {
@@ -34,7 +34,14 @@ const kinds = [
     marks: ['NetworkId', 'NetworkName'],
     needs: ['BusinessYear', 'StateCode', 'IssuerId', 'NetworkURL'],
   },
-  { name: 'Business Rules', marks: ['IssuerId', 'AgeDeterminationRule'], needs: [] },
+  { name: 'Business Rules', marks: ['IssuerId', 'AgeDeterminationRule'], needs: [], isSkipped: true },
+  { name: 'Machine-Readable URL', marks: ['IssuerId', 'URL Submitted'], needs: [], isSkipped: true },
+  {
+    name: 'Transparency in Coverage',
+    marks: ['IssuerId', 'Issuer_Claims_Received or Issuer_Claims_Received_In_Network'],
+    needs: [],
+    isSkipped: true,
+  },
   { name: 'Census ZIP code', marks: ['GEOID_ZCTA5_20', 'GEOID_COUNTY_20'], needs: ['AREALAND_PART'] },
   {
     name: 'Plan Attributes',

@@ -1,4 +1,5 @@
 import type { Layout } from '../layout.ts';
+import { nameTable } from '../sheets/row.ts';
 import { chooseCmsFiles } from './choose-files.ts';
 import { readCrosswalk } from './crosswalk.ts';
 import { recognize } from './kinds.ts';
@@ -12,6 +13,11 @@ export const cmsFiles: Layout = {
   matches: (table) => recognize(table) !== undefined,
   async *read(tables, options) {
     const files = chooseCmsFiles(tables.flatMap((table) => recognize(table) ?? []));
+    for (const { table, kind } of files.skipped)
+      yield {
+        kind: 'note',
+        text: `${nameTable(table)} was skipped. Planbase does not need the ${kind.name} file.`,
+      };
     if (files.crosswalk !== undefined) yield* readCrosswalk(files.crosswalk, options.states);
     if (files.zipCodes !== undefined) yield* readZipCounties(files.zipCodes, options.states);
     if (files.plans !== undefined) yield* readPlans(files.plans, files, options);

@@ -258,7 +258,7 @@ test('reads the files of state exchanges, which have no prices', async () => {
     { planCostShares: { familyDeductible: 6000 }, benefits: [{ code: 'acupuncture', covered: true }] },
   ]);
   expect(said).toEqual([
-    'benefits.csv row 1, CopayInnTier1 or CoinsInnTier1: is missing, so benefits have no prices.',
+    expect.stringContaining('benefits.csv has no copays or coinsurance'),
     'benefits.csv row 2, LimitQty: "40" is not in a recognized format (plan 99990WY0010001-01).',
   ]);
 });

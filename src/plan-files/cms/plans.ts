@@ -8,7 +8,7 @@ import type { Item, ListedPlan, Listing, ReadOptions } from '../layout.ts';
 import { readYear } from '../sheets/cells.ts';
 import type { Place, UnreadableCell } from '../sheets/row.ts';
 import { type StatedPlan, stateWholePlan } from '../stated-plan.ts';
-import { applyCaps, Benefits } from './benefits.ts';
+import { applyCaps, Benefits, checkPriceColumns } from './benefits.ts';
 import type { CmsFiles } from './choose-files.ts';
 import { Gaps } from './gaps.ts';
 import type { CmsFile } from './kinds.ts';
@@ -64,15 +64,7 @@ async function* readAttributes(file: CmsFile, states: States): Reader<OpenPlans>
 }
 
 async function* addBenefits(file: CmsFile, states: States, plans: OpenPlans, gaps: Gaps): Reader<void> {
-  const priceColumns = 'CopayInnTier1 or CoinsInnTier1';
-  if (file.columns.findMissing([priceColumns]) !== undefined) {
-    const { file: name, sheet } = file.table;
-    const problem = 'is missing, so benefits have no prices';
-    yield {
-      kind: 'cell',
-      cell: { file: name, sheet, row: file.header.row, column: priceColumns, value: '', problem },
-    };
-  }
+  yield* checkPriceColumns(file);
   const benefits = new Benefits(file.columns);
   const hasYears = file.columns.has('BusinessYear');
   yield* visitRows(file, states, (row, source, cells) => {

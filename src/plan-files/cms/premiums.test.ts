@@ -262,7 +262,10 @@ test.each([
   ],
   [{ areas: ['Yes,,,,SHOP (Small Group),No'] }, 'Plans without a service area in areas.csv (1)'],
   [
-    { tables: ['state,countyfip,ratingarea\nTX,48201,10'] },
+    {
+      tables: ['state,countyfip,ratingarea\nTX,48201,10'],
+      rates: [1, 2].map((area) => `${area},${wholeYear},0+,100`),
+    },
     'States without rating areas in table1.csv (1): WY.',
   ],
 ])('says why %j gives no premium', async (market, message) => {

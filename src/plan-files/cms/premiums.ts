@@ -9,6 +9,7 @@ import { type PlanRates, type RateGroup, readRates, toRateKey } from './rates.ts
 import { type AreasByPrefix, type RatingAreas, readRatingAreas } from './rating-areas.ts';
 import type { Reader, States } from './rows.ts';
 import { readServiceAreas, type ServiceArea } from './service-areas.ts';
+import { addSingleAreas } from './single-areas.ts';
 import { getOrAdd } from './values.ts';
 
 /** What finds the premiums of a plan. */
@@ -54,8 +55,9 @@ export class CmsPremiums {
   static async *read(files: PremiumFiles, states: States, gaps: Gaps): Reader<CmsPremiums> {
     const serviceAreas = yield* readServiceAreas(files.serviceAreas, states);
     // A table of the whole country may have faults in states that do not matter.
-    const ratingAreas = yield* readRatingAreas(files.ratingAreas, serviceAreas.states);
+    const listed = yield* readRatingAreas(files.ratingAreas, serviceAreas.states);
     const rates = yield* readRates(files.rates, states);
+    const ratingAreas = files.hasPlans ? yield* addSingleAreas(listed, rates, files) : listed;
     return new CmsPremiums(files, gaps, ratingAreas, serviceAreas, rates);
   }
 
@@ -123,11 +125,20 @@ export class CmsPremiums {
     return premiums;
   }
 
+  #findServiceAreas(plan: RatedPlan): ServiceArea[] {
+    if (plan.state !== 'VT' || this.#serviceAreas.states.has('VT'))
+      return this.#serviceAreas.find(plan, plan.serviceAreaId);
+    // CMS publishes Vermont's file with only its header. The state's insurers sell in all of its counties.
+    const { file } = this.#files.serviceAreas.table;
+    this.#gaps.note(`States without rows in ${file}, whose plans are taken to be sold statewide`, 'VT');
+    return [{ isWholeState: true, isIncomplete: false, parts: [] }];
+  }
+
   /** Returns where a plan is sold, by rating area. */
   #findPlaces(plan: RatedPlan, label: string): Map<number, Places> {
-    const areas = this.#serviceAreas.find(plan, plan.serviceAreaId);
+    const areas = this.#findServiceAreas(plan);
     const ofState = this.#ratingAreas.get(plan.state) ?? new Map<string, AreasByPrefix>();
-    const tables = this.#files.ratingAreas.map(({ table }) => table.file).join(' or ');
+    const tables = this.#files.ratingAreas.map(({ table }) => table.file).join(' or ') || 'the files';
     const isWholeState = areas.some((area) => area.isWholeState);
     const parts = isWholeState
       ? [...ofState.keys()].map((county) => ({ county, zipCodes: undefined }))
