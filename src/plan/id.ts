@@ -60,6 +60,15 @@ export function withoutVariant(objectId: string): string {
     : toObjectId(parts.org, splitVariant(parts.id).standardId, parts.planYear);
 }
 
+/** Returns the insurer's name or, for a plan that has none, its HIOS ID. State-based exchanges often omit the name. */
+export function nameIssuer({
+  issuer,
+  attributes = {},
+}: Pick<Plan, 'issuer' | 'attributes'>): string | undefined {
+  const [hiosId] = /^\d{5}(?=[A-Z]{2})/.exec(attributes['hiosPlanId'] ?? '') ?? [];
+  return issuer ?? (hiosId && `Insurer ${hiosId}`);
+}
+
 /** Returns the variant of a stored plan; undefined if it states none, like a plan from a simple table. */
 export function findVariant({ attributes = {} }: Pick<Plan, 'attributes'>): Variant | undefined {
   const { variant, hiosPlanId = '' } = attributes;

@@ -2,6 +2,7 @@
  * What quotes and lists need from a plan, at about a tenth of its size. A `PlanCard` is made once for each plan; the
  * `RateCard`s of all its counties share it.
  */
+import { nameIssuer } from './id.ts';
 import { findKind, isYes, type PlanKind } from './kind.ts';
 import { coversPartOf, type Rates, toRates } from './premium.ts';
 import type { Benefit, CostShares, Plan } from './types.ts';
@@ -73,7 +74,7 @@ export function toPlanCard(plan: Plan): PlanCard {
     planType: plan.planType,
     creationDate: plan.creationDate,
     planName: plan.planName,
-    issuer: plan.issuer,
+    issuer: nameIssuer(plan),
     planYear: plan.planYear,
     state: plan.state,
     metalLevel: plan.metalLevel,

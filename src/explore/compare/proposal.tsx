@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { nameIssuer } from '../../plan/id.ts';
 import { findKind } from '../../plan/kind.ts';
 import type { Renewal } from '../../plan/types.ts';
 import { listRenewalFigures } from '../finder/figures.ts';
@@ -128,7 +129,7 @@ function Document(
               <th key={id} scope="col">
                 <small>{[plan.planYear, findRole(plan.objectId, renewal)].filter(Boolean).join(' · ')}</small>
                 <b>{name}</b> <Metal level={plan.metalLevel} variant={findKind(plan).variant} />
-                <small>{[plan.issuer, plan.planType].filter(Boolean).join(' · ')}</small>
+                <small>{[nameIssuer(plan), plan.planType].filter(Boolean).join(' · ')}</small>
                 <small>ID {toShownId(plan.objectId)}</small>
               </th>
             ))}

@@ -1,5 +1,6 @@
 import { byImportance, findOutside, isImportant, listServices, type Service } from '../../plan/benefits.ts';
 import { toMoney, toPrice } from '../../plan/cost-sharing.ts';
+import { nameIssuer } from '../../plan/id.ts';
 import { findKind } from '../../plan/kind.ts';
 import type { Plan, Quote } from '../../plan/types.ts';
 import { type Figure, listOfferFigures, listPlanFigures } from '../finder/figures.ts';
@@ -83,7 +84,7 @@ export function listRows(plans: readonly Compared[]): Comparison {
     toRow(name, (each) => listFigures(each).find((figure) => figure.name === name)),
   );
   const about = [
-    toRow('Insurer', ({ plan }) => ({ text: plan.issuer ?? '–' })),
+    toRow('Insurer', ({ plan }) => ({ text: nameIssuer(plan) ?? '–' })),
     toRow('Plan type', ({ plan }) => ({ text: plan.planType })),
     toRow('State', ({ plan }) => ({ text: plan.state ?? '–' })),
     ...(hasOffers

@@ -1,4 +1,4 @@
-import { toPriorYearId } from '../../plan/id.ts';
+import { nameIssuer, toPriorYearId } from '../../plan/id.ts';
 import { findKind } from '../../plan/kind.ts';
 import { listPlans, useLoaded } from '../api.ts';
 import { maxCompared } from '../compare/compared.tsx';
@@ -60,7 +60,7 @@ function StoredPlan(
       {({ plan, etag }) => {
         const { variant, isDental } = findKind(plan);
         const about = [
-          plan.issuer,
+          nameIssuer(plan),
           plan.planType,
           toStateName(plan.state),
           planYear,
