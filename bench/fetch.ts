@@ -1,6 +1,6 @@
 import { basename, join } from 'node:path';
 import { Zip, ZipDeflate } from 'fflate';
-import { listSources } from '../cli/fetch/sources.ts';
+import { listFileSets } from '../cli/fetch/sources.ts';
 import type { Bench, Place } from './bench.ts';
 import { writeFederalFiles } from './federal-files.ts';
 import { federal, listPlans, type StandardPlan } from './federal-market.ts';
@@ -56,7 +56,7 @@ export async function measureFetch(place: Place, plans: readonly StandardPlan[])
 /** Writes the required files. Returns their paths by their published names. */
 async function writeArchives(folder: string, plans: readonly StandardPlan[]): Promise<Map<string, string>> {
   // Both lists have plans, benefits, rates, service areas and rating areas in this order.
-  const sources = listSources(federal.planYear, {});
+  const sources = listFileSets(federal.planYear, undefined, {}).flatMap((set) => set.sources);
   const archives = new Map<string, string>();
   for (const [index, table] of (await writeFederalFiles(folder, plans)).entries()) {
     const parts: Uint8Array[] = [];

@@ -18,6 +18,7 @@ import {
   listBenchmarkPlans,
   makeExampleMarket,
 } from './examples/market.ts';
+import { fictional, isUnchanged, lacksMark } from './examples/recognize.ts';
 import { sendAll } from './import/send-all.ts';
 import { type Answer, maxLineBytes, Sender } from './import/sender.ts';
 
@@ -46,14 +47,17 @@ async function readTablePlans({ instance, token }: Pick<MainJobDeps, 'instance' 
   return plans;
 }
 
+/** Returns the plans of the fictional market and of examples/plans.csv. */
+export async function listExamples(reading: Pick<MainJobDeps, 'instance' | 'token'>): Promise<Plan[]> {
+  return [...makeExampleMarket(readClaim(reading.token, 'org')), ...(await readTablePlans(reading))];
+}
+
 /** Returns whether a store has plans that are no examples, of any organisation. */
 export async function hasOwnPlans(
   { redisUrl, names }: { readonly redisUrl: string; readonly names: Names },
   reading: Pick<MainJobDeps, 'instance' | 'token'>,
 ): Promise<boolean> {
-  const market = makeExampleMarket(readClaim(reading.token, 'org'));
-  const all = [plan, ...market, ...(await readTablePlans(reading))];
-  const examples = new Set(all.map(({ objectId }) => objectId));
+  const examples = new Set([plan, ...(await listExamples(reading))].map(({ objectId }) => objectId));
   // One more than there are examples.
   const range = ['0', String(examples.size)];
   const found = await sendCommand(redisUrl, connectMs, 'ZRANGE', names.key('plans'), ...range).catch(
@@ -75,12 +79,7 @@ export async function writeExamples(target: Target, signal: AbortSignal): Promis
  */
 export async function writeExampleMarket(target: Target, signal: AbortSignal): Promise<void> {
   const plans = makeExampleMarket(readClaim(target.token, 'org'));
-  await mapEach(await readTablePlans(target), ({ objectId }) =>
-    send(target, 'PATCH', toPlanPath(objectId), [404], {
-      body: { attributes: fictional },
-      headers: { 'content-type': 'application/merge-patch+json', 'if-match': '*' },
-    }),
-  );
+  await markExamples(target);
   for (const year of exampleYears) {
     const stored = await readDeclaration(target, year);
     for (const [name, list] of listDeclarations(plans, year)) {
@@ -91,8 +90,24 @@ export async function writeExampleMarket(target: Target, signal: AbortSignal): P
   await writeNew('fictional market', plans, target, signal);
 }
 
-/** Deletes the example plans that nobody has changed, withdraws their declarations, and says what it did. */
-export async function removeExamples(target: Target): Promise<void> {
+/** Marks the stored plans of examples/plans.csv as fictional, so that they are never quoted among real ones. */
+export async function markExamples(target: Target): Promise<void> {
+  await mapEach(await readTablePlans(target), async (example) => {
+    const stored = await readStored(target, example);
+    if (stored === undefined || !lacksMark(stored.plan, example)) return;
+    await send(target, 'PATCH', toPlanPath(example.objectId), [404, 412], {
+      body: { attributes: fictional },
+      headers: { 'content-type': 'application/merge-patch+json', ...stored.ifMatch },
+    });
+  });
+}
+
+/**
+ * Deletes the example plans that nobody has changed, withdraws their declarations, and says what it did.
+ *
+ * @param until `search` also waits until lists no longer have them
+ */
+export async function removeExamples(target: Target, until: 'quotes' | 'search' = 'quotes'): Promise<void> {
   const market = makeExampleMarket(readClaim(target.token, 'org'));
   for (const year of exampleYears) {
     const stored = await readDeclaration(target, year);
@@ -101,24 +116,30 @@ export async function removeExamples(target: Target): Promise<void> {
         await send(target, 'PATCH', toMarketPath(year), [], { body: { [name]: [] } });
     }
   }
-  const mark = (each: Plan) => ({ ...each, attributes: { ...each.attributes, ...fictional } });
-  const outcomes = await mapEach([...market, ...(await readTablePlans(target))], async (example) => {
-    const path = toPlanPath(example.objectId);
-    const stored = await send(target, 'GET', path, [404]);
-    if (stored.status === 404) return 'absent';
-    if (!isDeepStrictEqual(mark(JSON.parse(stored.text)), mark(example))) return 'changed';
-    const headers = { 'if-match': stored.headers.get('etag') ?? '' };
-    return (await send(target, 'DELETE', path, [404, 412], { headers })).status === 412
-      ? 'changed'
-      : 'removed';
+  const revisions: number[] = [];
+  let changed = 0;
+  await mapEach(await listExamples(target), async (example) => {
+    const stored = await readStored(target, example);
+    if (stored === undefined) return;
+    const answer = isUnchanged(stored.plan, example)
+      ? await send(target, 'DELETE', toPlanPath(example.objectId), [404, 412], { headers: stored.ifMatch })
+      : undefined;
+    if (answer === undefined || answer.status === 412) changed++;
+    else revisions.push(answer.revision ?? 0);
   });
-  const count = (outcome: string) => outcomes.filter((each) => each === outcome).length;
-  if (count('removed') + count('changed') === 0) return;
-  const kept = count('changed') > 0 ? ` Kept ${count('changed')} that someone changed.` : '';
-  target.print(`Removed ${count('removed')} example plans.${kept}`);
+  if (revisions.length === 0) return;
+  if (until === 'search') await untilSearchable(target, revisions);
+  const kept = changed > 0 ? ` Kept ${changed} that someone changed.` : '';
+  target.print(`Removed ${revisions.length} example plans.${kept}`);
 }
 
-const fictional = { fictional: 'Yes' };
+async function readStored(target: Target, { objectId }: Plan) {
+  const { status, text, headers } = await send(target, 'GET', toPlanPath(objectId), [404]);
+  if (status === 404) return undefined;
+  const stored: Plan = JSON.parse(text);
+  return { plan: stored, ifMatch: { 'if-match': headers.get('etag') ?? '' } };
+}
+
 const toPlanPath = (objectId: string) => `/v1/plans/${encodeURIComponent(objectId)}`;
 const toMarketPath = (year: number) => `/v1/markets/${exampleState}/${year}`;
 
@@ -168,18 +189,18 @@ async function writeNew(
   if (refused !== undefined) throw new CliError(`${source}: ${JSON.stringify(refused.problem)}`);
   const created = answers.filter(({ outcome }) => outcome === 'created').length;
   const known = answers.length - created;
-  if (created > 0) await untilSearchable(target, answers);
+  const revisions = answers.map(({ etag = '""' }) => Number(etag.slice(1, -1)));
+  if (created > 0) await untilSearchable(target, revisions);
   print(`${source}: ${created} plans were written${known > 0 ? `, ${known} already existed` : ''}`);
 }
 
-/** People search next, so a list that waits for the newest plan is requested first. */
-async function untilSearchable(target: Target, answers: readonly Answer[]): Promise<void> {
-  const revisions = answers.map(({ etag = '""' }) => Number(etag.slice(1, -1)));
+/** People search next, so a list that waits for the newest revision is requested first. */
+async function untilSearchable(target: Target, revisions: readonly number[]): Promise<void> {
   const headers = { 'change-token': `${Math.max(...revisions)}` };
   // Each request waits for up to five seconds.
   for (let attempt = 0; attempt < maxWaits; attempt++) {
     const { status } = await send(target, 'GET', '/v1/plans?limit=1', [503], { headers });
     if (status !== 503) return;
   }
-  target.print('The examples are stored, but not searchable yet.');
+  target.print('Search has not caught up with the examples yet.');
 }

@@ -1,31 +1,42 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { chooseInstance } from '../../local/instance.ts';
-import { onInterrupt, unlessAborted } from '../../local/interrupt.ts';
+import { onInterrupt } from '../../local/interrupt.ts';
 import { defaultAccount } from '../../local/issuer/account.ts';
 import { isProduction } from '../../local/program.ts';
+import { readClaim } from '../../local/token.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
-import { removeExamples } from '../examples.ts';
-import { countPlans } from '../fetch/count-plans.ts';
-import { downloadAll } from '../fetch/download-all.ts';
-import { addressOptions, listSources, planAttributes } from '../fetch/sources.ts';
-import { runImport, waitOption } from '../import/run-import.ts';
+import { markExamples, removeExamples } from '../examples.ts';
+import { fetchFiles } from '../fetch/fetch-files.ts';
+import { importFetched, isQuotable } from '../fetch/import-fetched.ts';
+import { addressOptions, type FileSet, listFileSets } from '../fetch/sources.ts';
+import { waitOption } from '../import/run-import.ts';
 import { readStates } from '../import/states.ts';
 import { userPath } from '../user-path.ts';
 import { apiOptions, openApi } from './api-options.ts';
 
 export const fetchPlans = defineCommand(
   'fetch',
-  'download and import the plans of HealthCare.gov',
+  'download and import the plans that CMS publishes',
   {
     usage: '<year> [--state STATE] [options]',
     purpose:
-      'Downloads the CMS Public Use Files for a plan year, removes the example plans, and imports the real ones. It ' +
-      'ends as soon as quotes include them; search may need a few more minutes. Run it again to resume or to get ' +
-      'corrections: it downloads only the files that changed and updates the stored plans. It honors HTTPS_PROXY ' +
-      'and NO_PROXY. The default URLs have not been tested.',
+      'Downloads the CMS Public Use Files for a plan year, imports their plans, and then removes the example plans. ' +
+      'It ends as soon as quotes include the real ones; search may need a few more minutes. Run it again to resume or ' +
+      'to get corrections: it downloads only the files that changed and updates the stored plans. The federal files ' +
+      'have small-group plans for only a few states (six in 2025), and no medical plans that are sold only off the ' +
+      'exchange. The files of state-based exchanges appear in May of the plan year and have no copays. It honors ' +
+      'HTTPS_PROXY and NO_PROXY. The default URLs have not been tested.',
     operands: [['<year>', 'The plan year.']],
     options: {
-      state: { value: 'STATE', text: 'Import only these states, such as TX or TX,OK. Default: all.' },
+      state: {
+        value: 'STATE',
+        text: 'Import only these states, such as TX or TX,NJ. Default: all states on HealthCare.gov.',
+      },
+      'rating-areas': {
+        value: 'FILE',
+        text: 'The rating area of each county, for a state-based exchange that has several.',
+      },
       folder: { value: 'FOLDER', text: 'Keep the files in FOLDER/<year>. Default: in the download cache.' },
       org: { value: 'ORG', text: 'Organization of the plans. Default: from the token.' },
       'dry-run': { text: 'Download, but only print which plans would be created and changed.' },
@@ -41,13 +52,15 @@ export const fetchPlans = defineCommand(
     examples: [
       'fetch 2027 --state TX',
       'fetch 2027',
+      'fetch 2026 --state NJ',
+      'fetch 2026 --state PA --rating-areas areas.csv',
       'fetch 2027 --base-url https://mirror.example.com/2027',
     ],
   },
   async ({ values, operands, env }) => {
     const year = readYear(operands);
-    const states = readStates(values.state);
-    const sources = listSources(year, values);
+    const sets = listFileSets(year, readStates(values.state), values);
+    const ratingAreas = readRatingAreas(values['rating-areas'], sets);
     const instance = chooseInstance(env);
     const api = openApi(values, instance, env);
     // Fails before the downloads if Planbase is not running.
@@ -55,31 +68,30 @@ export const fetchPlans = defineCommand(
     const signal = onInterrupt();
 
     const { org, url, 'dry-run': dryRun } = values;
-    const top = userPath(values.folder ?? join(instance.cacheFolder, 'public-files'));
-    const folder = join(top, String(year));
-    const byHand = [
+    const folder = join(userPath(values.folder ?? join(instance.cacheFolder, 'public-files')), String(year));
+    const importOptions = [
       dryRun ? '--dry-run' : '--replace',
-      ...(states ? ['--state', [...states].join()] : []),
+      ...(['overwrite', 'remove-missing', 'confirm-values'] as const)
+        .filter((flag) => values[flag])
+        .map((flag) => `--${flag}`),
       ...(org ? ['--org', org] : []),
       ...(url ? ['--url', url] : []),
       ...(values.token ? ['--token', 'TOKEN'] : []),
     ];
-    const paths = await downloadAll(sources, folder, byHand, signal);
-    const counts = await unlessAborted(signal, countPlans(join(folder, planAttributes), year, states));
-    const total = [...counts.values()].reduce((sum, count) => sum + count, 0);
-    const covered = [...counts.keys()].sort();
+    const fetched = await fetchFiles(sets, { year, folder, ratingAreas, importOptions, signal });
 
-    const mayHaveExamples = !isProduction && (org === undefined || org === defaultAccount.org);
-    if (mayHaveExamples && !dryRun)
-      await removeExamples({ instance, apiUrl: api.url, token: await api.newToken(), print: console.error });
-    console.error(
-      `Reading the ${year} plans for ${covered.join(', ')} (${total.toLocaleString('en-US')} including variants) …`,
-    );
+    const replacesExamples = !isProduction && !dryRun && (org === undefined || org === defaultAccount.org);
+    const openExamples = async () => ({
+      instance,
+      apiUrl: api.url,
+      token: await api.newToken(),
+      print: console.error,
+    });
+    if (replacesExamples) await markExamples(await openExamples());
     const options = {
       instance,
       api,
       signal,
-      states,
       org,
       dryRun,
       replace: true,
@@ -87,7 +99,16 @@ export const fetchPlans = defineCommand(
       removeMissing: values['remove-missing'],
       confirmValues: values['confirm-values'],
     };
-    return await runImport(paths, options, values.wait ? 'search' : 'quotes');
+    let code = 0;
+    for (const files of fetched) {
+      code = Math.max(code, await importFetched(files, year, options, values.wait ? 'search' : 'quotes'));
+      if (signal.aborted) return code;
+    }
+    if (!replacesExamples) return code;
+    const target = await openExamples();
+    if (await isQuotable(fetched, year, org ?? readClaim(target.token, 'org'), options))
+      await removeExamples(target, values.wait ? 'search' : 'quotes');
+    return code;
   },
 );
 
@@ -95,4 +116,14 @@ function readYear([year = '', ...others]: readonly string[]): number {
   if (!/^20\d\d$/.test(year) || others.length > 0)
     throw new UsageError('Give one plan year, such as 2027. To choose a state, add --state TX.');
   return Number(year);
+}
+
+function readRatingAreas(file: string | undefined, sets: readonly FileSet[]): string | undefined {
+  if (file === undefined) return undefined;
+  if (sets.every(({ isFederal }) => isFederal))
+    throw new UsageError(
+      '--rating-areas is for state-based exchanges. The federal files include rating areas.',
+    );
+  if (!existsSync(userPath(file))) throw new UsageError(`File not found: ${userPath(file)}.`);
+  return userPath(file);
 }

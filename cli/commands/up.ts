@@ -17,7 +17,7 @@ import { defineCommand } from '../../src/commands/command.ts';
 import { hidePasswords } from '../../src/lib/hide-passwords.ts';
 import { Names } from '../../src/names.ts';
 import { exampleState, exampleYears } from '../examples/market.ts';
-import { exampleQuote, hasOwnPlans, writeExampleMarket, writeExamples } from '../examples.ts';
+import { exampleQuote, hasOwnPlans, markExamples, writeExampleMarket, writeExamples } from '../examples.ts';
 
 export const up = defineCommand(
   'up',
@@ -127,6 +127,8 @@ async function mainJob(
     const token = await fetchToken(instance, env);
     const names = new Names(env['NAME_PREFIX'] || undefined);
     const isOwn = await hasOwnPlans({ redisUrl, names }, { instance, token });
+    // Earlier releases left their examples unmarked.
+    if (isOwn) await markExamples({ instance, apiUrl, token, print });
     if (isOwn && (await read({ url: apiUrl, token }, examplePath)) === undefined) {
       console.log(
         `\nThe store already has plans, so no examples were written.\n\n${describeAddresses(instance, env)}`,

@@ -8,7 +8,7 @@ import { hidePasswords } from '../../src/lib/hide-passwords.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import { checkFile } from './check-file.ts';
 import { download, readKept } from './download.ts';
-import type { Source } from './sources.ts';
+import type { FileSet, Source } from './sources.ts';
 
 interface Failed {
   readonly source: Source;
@@ -19,15 +19,14 @@ interface Failed {
  * Brings the files in a folder up to date, and returns the paths of those to import. Throws a CliError if a required
  * one fails, after trying all, so that one message names everything that must be fetched by hand.
  *
- * @param importOptions the options of an `import` command that does what this fetch would have done
+ * @param importOptions what an `import` command needs besides these files to do what this fetch would have done
  */
 export async function downloadAll(
-  sources: readonly Source[],
+  { sources, schedule }: FileSet,
   folder: string,
   importOptions: readonly string[],
   signal: AbortSignal,
 ): Promise<string[]> {
-  console.error(`Downloading to ${folder}`);
   const paths: string[] = [];
   const failures: Failed[] = [];
   const downloadEach = async () => {
@@ -45,7 +44,8 @@ export async function downloadAll(
     }
   };
   await withLock(join(folder, '.lock'), downloadEach, signal);
-  if (failures.length > 0) throw new CliError(describeFailures(failures, paths, importOptions));
+  if (failures.length > 0)
+    throw new CliError(describeFailures(failures, schedule, [...paths, ...importOptions]));
   return paths;
 }
 
@@ -87,16 +87,12 @@ function describe({ source: { name, url, option }, reason }: Failed): string {
   return `Could not download ${name}: ${cause}.\n  ${hidePasswords(url)} (to use a different URL: --${option} URL)`;
 }
 
-function describeFailures(
-  failures: readonly Failed[],
-  paths: readonly string[],
-  importOptions: readonly string[],
-): string {
-  const words = [...failures.map(({ source }) => source.name), ...paths, ...importOptions];
+function describeFailures(failures: readonly Failed[], schedule: string, others: readonly string[]): string {
+  const words = [...failures.map(({ source }) => source.name), ...others];
   return [
     ...failures.map(describe),
     '',
-    'Nothing was imported. CMS publishes the files of a plan year around October 30 of the year before.',
+    `Nothing was imported. ${schedule}`,
     'Run the command again to resume, or download what is missing into the current folder by hand and run:',
     `  ${program} import ${words.map(quote).join(' ')}`,
   ].join('\n');

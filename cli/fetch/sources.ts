@@ -1,5 +1,7 @@
 /** The public files of a plan year, and where they are published. */
 import { type Options, UsageError } from '../../src/commands/command.ts';
+import { states as stateNames } from '../../src/plan/states.ts';
+import { hasOwnExchange, nameArchive } from './exchanges.ts';
 
 export interface Source {
   /** The name of the file, in the download folder and under `--base-url`. */
@@ -11,12 +13,29 @@ export interface Source {
   readonly without?: string | undefined;
 }
 
-export const planAttributes = 'plan-attributes-puf.zip';
+/** Files that are imported together: those of HealthCare.gov, or those of one state-based exchange. */
+export interface FileSet {
+  readonly isFederal: boolean;
+  /** The states to import from them. Undefined for all. */
+  readonly states: ReadonlySet<string> | undefined;
+  /** The first has the Plan Attributes table. */
+  readonly sources: readonly [Source, ...Source[]];
+  /** When to expect them. */
+  readonly schedule: string;
+}
+
+type Published = Omit<Source, 'url'> & { readonly title: string; readonly folder: string };
 
 const cms = 'https://download.cms.gov/marketplace-puf/YEAR/';
 
-const published = [
-  { option: 'plans-url', title: 'Plan Attributes PUF', folder: cms, name: planAttributes },
+const plans = {
+  option: 'plans-url',
+  title: 'Plan Attributes PUF',
+  folder: cms,
+  name: 'plan-attributes-puf.zip',
+};
+
+const otherFederal: readonly Published[] = [
   {
     option: 'benefits-url',
     title: 'Benefits and Cost Sharing PUF',
@@ -45,29 +64,72 @@ const published = [
     name: 'plan-id-crosswalk-puf.zip',
     without: "last year's plans have a successor only if it has the same plan ID",
   },
-  {
-    option: 'zip-codes-url',
-    title: "Census Bureau's list of the counties of each ZIP code",
-    folder: 'https://www2.census.gov/geo/docs/maps-data/data/rel2020/zcta520/',
-    name: 'tab20_zcta520_county20_natl.txt',
-    without: 'quotes assume the main county of a ZIP code instead of asking',
-  },
 ];
+
+const zipCodes = {
+  option: 'zip-codes-url',
+  title: "Census Bureau's list of the counties of each ZIP code",
+  folder: 'https://www2.census.gov/geo/docs/maps-data/data/rel2020/zcta520/',
+  name: 'tab20_zcta520_county20_natl.txt',
+  without: 'quotes assume the main county of a ZIP code instead of asking',
+};
+
+const exchange = {
+  option: 'exchange-url',
+  title: 'archive of a state-based exchange, for the one state in --state',
+  folder: 'https://www.cms.gov/files/zip/',
+};
 
 export const addressOptions: Options = {
   'base-url': { value: 'URL', text: 'Download all files from this folder, under their published names.' },
   ...Object.fromEntries(
-    published.map(({ option, title }) => [option, { value: 'URL', text: `URL of the ${title}.` }]),
+    [plans, ...otherFederal, zipCodes, exchange].map(({ option, title }) => [
+      option,
+      { value: 'URL', text: `URL of the ${title}.` },
+    ]),
   ),
 };
 
-/** @param values the values of `addressOptions` */
-export function listSources(year: number, values: Readonly<Record<string, unknown>>): Source[] {
+/**
+ * @param states undefined for all on HealthCare.gov
+ * @param values the values of `addressOptions`
+ */
+export function listFileSets(
+  year: number,
+  states: ReadonlySet<string> | undefined,
+  values: Readonly<Record<string, unknown>>,
+): FileSet[] {
   const base = readAddress(values, 'base-url')?.replace(/\/?$/, '/');
-  return published.map(({ option, folder, name, without }) => {
+  const locate = ({ option, folder, name, without }: Published): Source => {
     const url = readAddress(values, option) ?? (base ?? folder.replace('YEAR', String(year))) + name;
     return { name, url, option, without };
-  });
+  };
+  // States change sides, so the user's URL decides which files they are in.
+  const hasArchive = values[exchange.option] !== undefined;
+  if (hasArchive && states?.size !== 1)
+    throw new UsageError(`--${exchange.option} needs exactly one state, such as --state NJ.`);
+  const isOwn = (state: string) =>
+    hasArchive || (values[plans.option] === undefined && hasOwnExchange(state, year));
+  const own = [...(states ?? [])].filter(isOwn);
+  const sets = own.map(
+    (state): FileSet => ({
+      isFederal: false,
+      states: new Set([state]),
+      sources: [locate({ ...exchange, name: nameArchive(state, year) }), locate(zipCodes)],
+      schedule:
+        `${stateNames[state]} runs its own exchange. CMS publishes the files of state-based exchanges in May of the ` +
+        `plan year, without copays. Until May ${year}, fetch ${year - 1} or ask the exchange for its files.`,
+    }),
+  );
+  const others = states?.difference(new Set(own));
+  if (others?.size === 0) return sets;
+  const federal: FileSet = {
+    isFederal: true,
+    states: others,
+    sources: [locate(plans), ...otherFederal.map(locate), locate(zipCodes)],
+    schedule: 'CMS publishes the files of a plan year around October 30 of the year before.',
+  };
+  return [...sets, federal];
 }
 
 function readAddress(values: Readonly<Record<string, unknown>>, option: string): string | undefined {

@@ -1,5 +1,11 @@
 import { afterAll, expect, test } from 'bun:test';
-import { exampleQuote, removeExamples, writeExampleMarket, writeExamples } from '../../cli/examples.ts';
+import {
+  exampleQuote,
+  markExamples,
+  removeExamples,
+  writeExampleMarket,
+  writeExamples,
+} from '../../cli/examples.ts';
 import type { Quote } from '../../src/plan/types.ts';
 import { api, call, instance, token } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
@@ -14,7 +20,10 @@ const target = {
 };
 const headers = { authorization: `Bearer ${target.token}` };
 const anyRevision = { ...headers, 'if-match': '*' };
-const changedId = `${org}:98102TX0010002-01:2026`;
+const edits = {
+  [`${org}:98102TX0010002-01:2026`]: { planName: 'Changed' },
+  [`${org}:LHT-100:2026`]: { attributes: { fictional: 'No' } },
+};
 const real = {
   ...JSON.parse(JSON.stringify(planNumber(unique())).replaceAll('example.com', org)),
   planYear: 2026,
@@ -25,7 +34,7 @@ await writeExamples(target, new AbortController().signal);
 await writeExampleMarket(target, new AbortController().signal);
 afterAll(async () => {
   await removeExamples(target);
-  for (const id of [changedId, real.objectId])
+  for (const id of [...Object.keys(edits), real.objectId])
     await call('DELETE', `/v1/plans/${id}`, { headers: anyRevision });
 });
 
@@ -79,8 +88,11 @@ test('one real plan hides the fictional ones and their benchmark', async () => {
 
 test('only the examples that nobody has changed are removed', async () => {
   const patching = { ...anyRevision, 'content-type': 'application/merge-patch+json' };
-  await call('PATCH', `/v1/plans/${changedId}`, { body: { planName: 'Changed' }, headers: patching });
+  for (const [id, body] of Object.entries(edits))
+    await call('PATCH', `/v1/plans/${id}`, { body, headers: patching });
+  await markExamples(target);
   await removeExamples(target);
-  expect(printed.at(-1)).toBe('Removed 121 example plans. Kept 1 that someone changed.');
-  expect((await call('GET', `/v1/plans/${changedId}`, { headers })).status).toBe(200);
+  expect(printed.at(-1)).toBe('Removed 120 example plans. Kept 2 that someone changed.');
+  for (const [id, edit] of Object.entries(edits))
+    expect(await (await call('GET', `/v1/plans/${id}`, { headers })).json()).toMatchObject(edit);
 });

@@ -4,6 +4,7 @@ import { zipSync } from 'fflate';
 import { writeExampleMarket } from '../../cli/examples.ts';
 import { FileServer } from '../../cli/fetch/file-server.fixture.ts';
 import { mapEach, readList } from '../../local/api.ts';
+import { makeExchangeTables } from '../../src/plan-files/cms/state-exchanges.fixture.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
 import { api, call, instance, token } from '../support/planbase.ts';
@@ -29,12 +30,14 @@ function publish(name: string, header: string, toRows: (plan: (typeof plans)[num
   server.publish(name, zipSync({ 'Any Name.csv': Buffer.from([...rows].join('\n')) }));
 }
 
-const publishRates = (rate: number) =>
+const publishRates = (rate: number, year = 2027) =>
   publish(
     'rate-puf.zip',
     'BusinessYear,StateCode,IssuerId,RateEffectiveDate,RateExpirationDate,PlanId,RatingAreaId,Age,IndividualRate',
     ({ state, id }) =>
-      ages.map((age) => `2027,${state},11111,2027-01-01,2027-12-31,${id},Rating Area 1,${age},${rate}`),
+      ages.map(
+        (age) => `${year},${state},11111,${year}-01-01,${year}-12-31,${id},Rating Area 1,${age},${rate}`,
+      ),
   );
 
 publishRates(400);
@@ -65,6 +68,14 @@ server.publish(
   'GEOID_ZCTA5_20|GEOID_COUNTY_20|AREALAND_PART\n77004|48201|1000\n',
 );
 
+for (const [name, market] of Object.entries({
+  'newjerseysbepuf2026.zip': { state: 'NJ', counties: ['34029'] },
+  'nevadasbepuf2026.zip': { state: 'NV', counties: ['32003'], ratingAreas: [1, 2] },
+})) {
+  const tables = Object.entries(makeExchangeTables(market)).map(([file, text]) => [file, Buffer.from(text)]);
+  server.publish(name, zipSync(Object.fromEntries(tables)));
+}
+
 /** Never without `--base-url`, which keeps all requests on the test's server. */
 function runFetch(args: readonly string[], env: Record<string, string> = {}) {
   const options = ['--base-url', server.url, '--folder', folder, '--token', bearer];
@@ -82,8 +93,8 @@ const listIds = async () =>
     ({ objectId }) => objectId,
   );
 
-async function quote() {
-  const body = { zipCode: '77004', planYear: 2027, income: 30_000, people: [{ age: 34 }] };
+async function quote(where: object = { zipCode: '77004', planYear: 2027 }) {
+  const body = { ...where, income: 30_000, people: [{ age: 34 }] };
   return (await call('POST', '/v1/quotes', { body, headers })).json();
 }
 
@@ -105,23 +116,34 @@ test('failed downloads name their addresses and the import command, and store no
   expect(errors).toContain(
     `./dev import rate-puf.zip individual_market_medical.zip ${join(folder, '2027', 'plan-attributes-puf.zip')} `,
   );
-  expect(errors).toEndWith(' --replace --state TX --token TOKEN\n');
+  expect(errors).toEndWith(' --replace --token TOKEN --state TX\n');
   expect(code).toBe(1);
 });
 
 test.each([
-  [['2027', '--state', 'TX,CA'], 'no plans for California, so nothing was imported'],
-  [['2026'], 'has no plans for 2026'],
-])('%j is refused before the examples are removed', async (args, sentence) => {
-  const { code, errors } = await runFetch(args);
+  ['2027 --state TX,FL', 'no plans for Florida, so nothing was imported'],
+  ['2027 --state TX,CA', 'in May of the plan year, without copays'],
+  ['2026', 'has no plans for 2026'],
+  ['2026 --state NV', 'again with --rating-areas FILE'],
+  ['2027 --rates-url SERVER/plan-attributes-puf.zip', 'Import only one file of each kind'],
+])('fetch %s is refused, and the examples stay', async (line, sentence) => {
+  const { code, errors } = await runFetch(line.replace('SERVER', server.url).split(' '));
   expect([code, errors]).toEqual([1, expect.stringContaining(sentence)]);
   expect((await call('GET', `/v1/plans/${org}:98101TX0010003-06:2027`, { headers })).status).toBe(200);
+});
+
+test('the examples stay if no plan gets its rates', async () => {
+  publishRates(400, 2026);
+  const { code, errors } = await runFetch(['2027', '--state', 'TX']);
+  publishRates(400);
+  expect([code, errors]).toEqual([1, expect.stringContaining('Plans without rates')]);
+  expect(await quote()).toMatchObject({ items: expect.arrayContaining([expect.anything()]) });
 });
 
 test('one state replaces the examples and gives a tax credit, also without the optional files', async () => {
   const { code, errors } = await runFetch(['2027', '--state', 'TX', '--wait']);
   expect(errors).toContain('Without this file, plans get no link to their provider directory.');
-  expect(errors).toMatch(/Removed \d+ example plans.*\nQuotes now include.*\nSearch has caught up\.\n$/s);
+  expect(errors).toMatch(/Quotes now include.*\nSearch has caught up\.\nRemoved \d+ example plans\.\n$/);
   expect(code).toBe(0);
   expect(await listIds()).toEqual([`${org}:11111TX0010001-01:2027`, `${org}:11111TX0010002-01:2027`]);
   expect(await quote()).toMatchObject({ subsidy: { status: 'estimated' }, total: 2 });
@@ -140,4 +162,19 @@ test('downloads go through the proxy in the environment, and requests to the API
   const env = { http_proxy: server.url, no_proxy: '', NO_PROXY: '' };
   const { code } = await runFetch(['2027', '--base-url', empty.url], env);
   expect([code, empty.statuses, server.statuses.length]).toEqual([0, [], 8]);
+});
+
+test('state-based exchanges are fetched together, and their insurers are told apart', async () => {
+  const table = join(folder, 'areas.csv');
+  await Bun.write(table, 'state,countyfip,ratingarea\nNV,32003,2');
+  const { code } = await runFetch(['2026', '--state', 'NJ,NV', '--rating-areas', table, '--wait']);
+  expect(code).toBe(0);
+  for (const county of ['34029', '32003'])
+    expect(await quote({ county, planYear: 2026 })).toMatchObject({
+      subsidy: { status: 'estimated', issuerCount: 2 },
+      items: [
+        { issuer: 'Insurer 11111', premium: 400 },
+        { issuer: 'Insurer 22222', premium: 500 },
+      ],
+    });
 });

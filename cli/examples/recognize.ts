@@ -1,0 +1,29 @@
+/** Recognizes stored example plans, whichever release wrote them. */
+import { isDeepStrictEqual } from 'node:util';
+import { areSameRates } from '../../src/plan/stated-rates.ts';
+import type { Plan } from '../../src/plan/types.ts';
+
+export const fictional = { fictional: 'Yes' };
+
+/** Whether nobody has changed a stored example. */
+export function isUnchanged(stored: Plan, example: Plan): boolean {
+  // b7f022f6 had none of these.
+  const { premiums, birthCost, diabetesCost, ...oldest } = example;
+  // The plans of examples/plans.csv are marked after they are written, and before c89f9deb they never were.
+  const forms = [example, oldest].flatMap((form): Plan[] => [
+    form,
+    { ...form, attributes: { ...form.attributes, ...fictional } },
+  ]);
+  // b2d8ee44 stored rates in another order.
+  return forms.some(
+    (form) =>
+      areSameRates(form.premiums, stored.premiums) &&
+      isDeepStrictEqual({ ...form, premiums: [] }, { ...stored, premiums: [] }),
+  );
+}
+
+/** Whether a stored example would count as a real plan, although its insurer or its rates are still made up. */
+export function lacksMark(stored: Plan, example: Plan): boolean {
+  if (stored.attributes?.['fictional'] !== undefined) return false;
+  return stored.issuer === example.issuer || areSameRates(stored.premiums, example.premiums);
+}

@@ -1,0 +1,56 @@
+/** Imports downloaded files, and tells whether they have given Planbase plans to quote. */
+import { CliError } from '../../local/cli-error.ts';
+import { toObjectId } from '../../src/plan/id.ts';
+import type { Plan } from '../../src/plan/types.ts';
+import { MissingRatingAreas } from '../../src/plan-files/cms/single-areas.ts';
+import { toPlanPath } from '../../src/plan-files/revisions.ts';
+import { get } from '../import/api.ts';
+import type { ImportOptions } from '../import/options.ts';
+import { runImport } from '../import/run-import.ts';
+import type { Fetched } from './fetch-files.ts';
+
+const maxSamples = 20;
+
+/** Returns the exit code. */
+export async function importFetched(
+  { paths, states, plans }: Fetched,
+  year: number,
+  options: ImportOptions,
+  until: 'quotes' | 'search',
+): Promise<number> {
+  const total = [...plans.values()].flat().length.toLocaleString('en-US');
+  console.error(
+    `Reading the ${year} plans for ${[...plans.keys()].sort().join(', ')} (${total} including variants) …`,
+  );
+  try {
+    return await runImport(paths, { ...options, states }, until);
+  } catch (cause) {
+    if (!(cause instanceof MissingRatingAreas)) throw cause;
+    throw new CliError(
+      `${[...plans.keys()].join(', ')} has several rating areas, and the CMS files do not say which counties are in them. ` +
+        'Run the command again with --rating-areas FILE, a table with the columns state, countyfip, and ratingarea. ' +
+        'CMS lists the areas of each state on its page "Market Rating Reforms: State Specific Geographic Rating Areas".',
+      { cause },
+    );
+  }
+}
+
+/**
+ * Returns whether some of the plans are stored with their rates. The exit code cannot tell: one unreadable cell among
+ * millions makes it 1, and so do rates of the wrong year.
+ */
+export async function isQuotable(
+  fetched: readonly Fetched[],
+  year: number,
+  org: string,
+  { api, signal }: ImportOptions,
+): Promise<boolean> {
+  const ids = fetched.flatMap(({ plans }) => [...plans.values()].flat());
+  const step = Math.ceil(ids.length / maxSamples);
+  for (const id of ids.filter((_, at) => at % step === 0)) {
+    const response = await get(api, toPlanPath(toObjectId(org, id, year)), signal, [404]);
+    // The API returns a plan.
+    if (response.ok && ((await response.json()) as Plan).premiums?.length) return true;
+  }
+  return false;
+}

@@ -1,0 +1,23 @@
+import { expect, test } from 'bun:test';
+import { listFileSets } from './sources.ts';
+
+const list = (year: number, states: string, values = {}) =>
+  listFileSets(year, new Set(states.split(',')), values).map(
+    (set) => `${[...set.states]} ${set.sources[0].name}`,
+  );
+
+test.each([
+  [2026, 'TX,NJ,OK', ['NJ newjerseysbepuf2026.zip', 'TX,OK plan-attributes-puf.zip']],
+  [2025, 'DC,IL', ['DC districtofcolumbiasbepuf2025.zip', 'IL plan-attributes-puf.zip']],
+  [2026, 'DC,IL', ['DC districtofcolumbiapuf2026.zip', 'IL illinois-sbe-qhp-puf.zip']],
+  [2026, 'OR', ['OR plan-attributes-puf.zip']],
+])('in %d, the plans of %s are in %j', (year, states, expected) => {
+  expect(list(year, states)).toEqual(expected);
+});
+
+test('a URL decides which files a state is in', () => {
+  const url = 'https://mirror.example/file.zip';
+  expect(list(2026, 'OR', { 'exchange-url': url })).toEqual(['OR oregonsbepuf2026.zip']);
+  expect(list(2026, 'NJ', { 'plans-url': url })).toEqual(['NJ plan-attributes-puf.zip']);
+  expect(() => list(2026, 'NJ,PA', { 'exchange-url': url })).toThrow('exactly one state');
+});
