@@ -83,8 +83,10 @@ test('reads the counties of ZIP codes from the Census file, the one with the mos
 77001|48201|5000
 77001|48339|12000000000
 77001|48473|0
+73949|40139|900
+73949|48421|800
 82001|56021|100`;
   expect(await read([census], 'TX')).toEqual([
-    { kind: 'zip-counties', state: 'TX', counties: { 77001: ['48339', '48201'] } },
+    { kind: 'zip-counties', state: 'TX', counties: { 77001: ['48339', '48201'], 73949: ['40139', '48421'] } },
   ]);
 });
