@@ -2783,7 +2783,7 @@ components:
               objectIds: { type: array, minItems: 1, maxItems: 5000, items: { $ref: '#/components/schemas/ObjectId' } }
         zipCodes:
           type: array
-          description: The counties that each ZIP code is in.
+          description: 'The counties that each ZIP code is in, including those in other states. The list applies to all plan years; where lists differ, the newest year''s wins.'
           maxItems: 5000
           items:
             type: object
@@ -2952,12 +2952,15 @@ components:
       required: [age]
       properties:
         age: { type: integer, minimum: 0, maximum: 120, description: Age on the first day of coverage. }
+        needsCoverage: { type: boolean, description: 'Defaults to true. False for someone on the tax return who buys nothing, such as a spouse covered at work. That person counts toward the household size, but not toward the premium, the benchmark or the care.' }
+        isCreditEligible: { type: boolean, description: 'Defaults to true. False for someone who buys the plan but can''t get a tax credit: after declining affordable coverage from an employer, after losing Medicaid under the work requirement, or because of an immigration status. That person is in the premium but not in the benchmark, and nobody on the policy gets income-based cost-sharing reductions.' }
+        isPregnant: { type: boolean, description: 'The state''s Medicaid limit for pregnancy then applies to this person, with a household that is one larger. The household size for the credit stays the same.' }
         usesTobacco: { type: boolean }
         isTribalMember: { type: boolean, description: A member of a federally recognized tribe or an Alaska Native corporation shareholder. }
         relationship:
           type: string
           enum: [self, spouse, dependent]
-          description: Matters for plans priced by family tier. By default, the two oldest people 21 or older are a couple, and others under 26 are dependents.
+          description: Matters for plans priced by family tier. By default, the two oldest people 21 or older are a couple, and others under 26 are dependents. A third adult, or a dependent of 26 or older, has a single policy.
         program: { $ref: '#/components/schemas/Program', description: Overrides the estimate based on age and income. Use `none` to quote this person regardless. }
         careYear: { $ref: '#/components/schemas/CareYearName' }
         care: { type: array, maxItems: 100, items: { $ref: '#/components/schemas/Care' }, description: 'Expected care, in addition to `careYear`. At most 100 entries for all people together.' }
@@ -3121,8 +3124,8 @@ components:
       properties:
         status:
           type: string
-          enum: [estimated, income-too-low, income-too-high, other-program, unknown-year, unknown-state, no-benchmark]
-          description: Unless it is `estimated`, plans are shown at full price.
+          enum: [estimated, income-too-low, income-too-high, other-program, unknown-year, unknown-state, no-benchmark, not-eligible]
+          description: Unless it is `estimated`, plans are shown at full price. `not-eligible` occurs only with `isCreditEligible`.
         reason: { $ref: '#/components/schemas/NoBenchmarkReason', description: Why the status is `no-benchmark`. }
         detail: { type: string, description: 'The result, worded for the shopper.' }
         credit: { $ref: '#/components/schemas/Dollars', description: The monthly credit. Absent if it is unknown. }
@@ -3132,6 +3135,7 @@ components:
         issuerCount: { type: integer, format: int32, description: How many insurers offer them. }
         povertyLine: { $ref: '#/components/schemas/Dollars' }
         povertyPercent: { type: integer, format: int32, description: Income as a whole-number percentage of the federal poverty level. }
+        incomeLimit: { $ref: '#/components/schemas/Dollars', description: 'The highest yearly income that gets a credit. Absent in a year without a limit. Within 10% of it, `assumptions` has a warning.' }
         applicablePercentage: { type: number, format: double, example: 6.6, description: The percentage of income that the household is expected to pay for the benchmark plan. }
         yearlyContribution: { $ref: '#/components/schemas/Dollars' }
         monthlyContribution: { $ref: '#/components/schemas/Dollars' }

@@ -147,8 +147,11 @@ function summarize({ quote }: Report): string {
     if (minimumAllowance === undefined) return 'Nobody could be tested.';
     return `The ICHRA is affordable for ${affordableTotal}. From ${toMoney(minimumAllowance)} a month, it is for all who were tested.`;
   }
-  if (lowest === undefined)
-    return `No ${quote.planYear} small-group plan can be quoted in ${quote.countyName}.`;
+  if (lowest === undefined) {
+    const cause = quote.assumptions.find(({ code }) => code === 'no-small-group-plans');
+    const line = `No ${quote.planYear} small-group plan can be quoted in ${quote.countyName}.`;
+    return cause === undefined ? line : `${line} ${cause.text}`;
+  }
   const { planName, objectId, premium, employerCost } = lowest;
   return `Lowest premium of ${total}: ${planName ?? objectId}, ${toMoney(premium)} a month, of which the employer pays ${toMoney(employerCost)}.`;
 }

@@ -1,7 +1,8 @@
 /** What the quotes for households and for groups share. */
 import { Failure } from '../lib/failure.ts';
 import type { MarketReader } from '../markets/market-reader.ts';
-import { type Address, type Location, locate } from '../places/locate.ts';
+import type { Atlas, Location } from '../places/locate.ts';
+import { loadZipCodes } from '../places/zip-codes.ts';
 import type { Market } from '../plan/market.ts';
 import { problem } from '../routes/answer.ts';
 import type { MarketName } from '../store/markets.ts';
@@ -12,17 +13,10 @@ const maxPlans = 3_000;
 export const refuse = (errors: { pointer: string; detail: string }[]) =>
   problem('invalid-body', { detail: 'Fix the problems listed in `errors`.', errors });
 
-/** The Census Bureau's counties of a ZIP code are stored by state and year, which only a first guess tells. */
-export async function confirmPlace(
-  markets: MarketReader,
-  name: Omit<MarketName, 'state'>,
-  address: Address,
-  guess: Location,
-): Promise<Location> {
-  if (guess.kind !== 'found' || address.zipCode === undefined) return guess;
-  const counties = await markets.countiesOf({ ...name, state: guess.state }, address.zipCode);
-  return counties === undefined ? guess : await locate(address, counties);
-}
+export const toAtlas = (markets: MarketReader, org: string): Atlas => ({
+  zipCodes: loadZipCodes,
+  countiesOf: (state, zipCode) => markets.countiesOf(org, state, zipCode),
+});
 
 export async function readMarket(markets: MarketReader, name: MarketName, county: string): Promise<Market> {
   const market = await markets.market(name, county);

@@ -10,6 +10,7 @@ import { type Holding, type Lane, stillLoading } from './holding.ts';
 import { StateCrosswalk } from './state-crosswalk.ts';
 import { StateDeclaration } from './state-declaration.ts';
 import { StatePlans } from './state-plans.ts';
+import { StateZipCodes } from './state-zip-codes.ts';
 
 /** The first load after a large import reads every plan that is not indexed yet. It goes on after this time. */
 const maxLoadWaitMs = 20_000;
@@ -56,9 +57,10 @@ export class MarketReader {
     return { planYear, plans, toMarket: (county, cards) => declaration.toMarket(county, cards) };
   }
 
-  /** Returns the declared counties of a ZIP code. */
-  async countiesOf(name: MarketName, zipCode: string): Promise<readonly string[] | undefined> {
-    return (await this.#declaration(name)).countiesOf(zipCode);
+  /** Returns the counties that are declared for a ZIP code together with the plans of a state. */
+  async countiesOf(org: string, state: string, zipCode: string): Promise<readonly string[]> {
+    const key = `zip-codes ${state} ${this.#deps.declarations}`;
+    return (await this.#get(key, () => new StateZipCodes(org, state))).counties.get(zipCode) ?? [];
   }
 
   /** Returns the successors, in `name.planYear`, of the plans of the year before. */

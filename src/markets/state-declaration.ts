@@ -10,7 +10,6 @@ export class StateDeclaration implements Entry {
   readonly #name: MarketName;
   #groups: NonNullable<Declared['benchmarkPlans']> = [];
   #objectIds: ReadonlySet<string> = new Set();
-  #zipCodes: ReadonlyMap<string, readonly string[]> = new Map();
   #declaredBytes = 0;
   /** The plans that are declared without counties. Each may be sold in only a part of the state. */
   readonly #statewide = new Sales();
@@ -22,10 +21,6 @@ export class StateDeclaration implements Entry {
 
   get bytes(): number {
     return this.#declaredBytes + this.#statewide.bytes;
-  }
-
-  countiesOf(zipCode: string): readonly string[] | undefined {
-    return this.#zipCodes.get(zipCode);
   }
 
   toMarket(county: string, cards: readonly RateCard[]): Market {
@@ -40,11 +35,10 @@ export class StateDeclaration implements Entry {
   }
 
   async load(source: Source): Promise<void> {
-    const declared = await readDeclaration(source.store, this.#name, ['benchmarkPlans', 'zipCodes']);
-    const { benchmarkPlans = [], zipCodes = [] } = declared;
+    const declared = await readDeclaration(source.store, this.#name, ['benchmarkPlans']);
+    const { benchmarkPlans = [] } = declared;
     this.#groups = benchmarkPlans;
     this.#objectIds = new Set(benchmarkPlans.flatMap(({ objectIds }) => objectIds));
-    this.#zipCodes = new Map(zipCodes.map(({ zipCode, counties }) => [zipCode, counties]));
     this.#declaredBytes = Object.keys(declared).length === 0 ? 0 : 4 * JSON.stringify(declared).length;
 
     const statewide = new Set(benchmarkPlans.flatMap((group) => (group.counties ? [] : group.objectIds)));

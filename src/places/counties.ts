@@ -41,15 +41,21 @@ export function toCounties(code: string): County[] {
 const neighborsOf = (county: string): string[] =>
   (neighbors as Readonly<Record<string, string>>)[county]?.split(' ') ?? [];
 
-/** Returns whether at most one other county lies between two counties, so that one ZIP code could touch both. */
-export function areNear(one: string, other: string): boolean {
-  const around = new Set([one, ...neighborsOf(one)]);
-  return around.has(other) || neighborsOf(other).some((county) => county !== '' && around.has(county));
-}
-
 const statesByFips = new Map([...counties.values()].map(({ county, state }) => [county.slice(0, 2), state]));
 
 export const stateOfCounty = (county: string): string | undefined => statesByFips.get(county.slice(0, 2));
+
+const nearStates = new Map<string, readonly string[]>();
+
+/** Returns the states that a ZIP code of a county could reach: those with at most one other county in between. */
+export function listNearStates(county: string): readonly string[] {
+  const known = nearStates.get(county);
+  if (known !== undefined) return known;
+  const near = [county, ...neighborsOf(county)].flatMap((each) => [each, ...neighborsOf(each)]);
+  const states = [...new Set(near.flatMap((each) => stateOfCounty(each) ?? []))];
+  nearStates.set(county, states);
+  return states;
+}
 
 /** Returns the first two digits of a state's counties; undefined if there is no such state. */
 export const fipsOfState = (state: string): string | undefined =>

@@ -1,5 +1,6 @@
-import { areNear, type County, toCounties } from './counties.ts';
-import { loadZipCodes, type ZipCodes } from './zip-codes.ts';
+/** Finds the county of an address. It trusts the caller's county first, then the Census Bureau, then GeoNames. */
+import { type County, listNearStates, toCounties } from './counties.ts';
+import type { ZipCodes } from './zip-codes.ts';
 
 /** Where a household lives, as far as a county and a ZIP code tell. */
 export type Location =
@@ -7,6 +8,8 @@ export type Location =
       readonly kind: 'found';
       /** Whether this is only the main county of the ZIP code, which may reach into others. */
       readonly isAssumed: boolean;
+      /** If nothing confirms that the ZIP code is in the caller's county: the names of those that GeoNames has. */
+      readonly otherCounties?: readonly string[];
     })
   | { readonly kind: 'ambiguous'; readonly detail: string; readonly counties: readonly County[] }
   | { readonly kind: 'refused'; readonly property: 'county' | 'zipCode'; readonly detail: string };
@@ -16,61 +19,69 @@ export interface Address {
   readonly zipCode?: string | undefined;
 }
 
-/**
- * Finds the county of an address. Messages never repeat the ZIP code.
- *
- * @param censusCounties all counties of the ZIP code, if the organization has the Census Bureau's list
- */
-export async function locate(
-  { county, zipCode }: Address,
-  censusCounties: readonly string[] = [],
-): Promise<Location> {
-  const listed = [...new Set(censusCounties.flatMap(toCounties))];
-  if (county === undefined) {
-    if (zipCode === undefined) return refuse('zipCode', 'Add a ZIP code or a county.');
-    if (listed.length > 0) return choose(listed, 'ZIP code', false);
-    const city = (await loadZipCodes()).findCity(zipCode);
-    return city === undefined ? unknownZipCode : choose(city.counties, 'ZIP code', true);
-  }
-  const named = toCounties(county);
-  if (named.length === 0) {
+/** What is known about ZIP codes. */
+export interface Atlas {
+  /** The table of GeoNames. */
+  zipCodes(): Promise<ZipCodes>;
+  /** Returns the Census Bureau's counties of a ZIP code, if they were loaded with the plans of this state. */
+  countiesOf(state: string, zipCode: string): Promise<readonly string[]>;
+}
+
+/** Messages never repeat the ZIP code. */
+export async function locate({ county, zipCode }: Address, atlas: Atlas): Promise<Location> {
+  const named = county === undefined ? [] : toCounties(county);
+  if (county !== undefined && named.length === 0)
     return refuse('county', 'No county has this FIPS code. GET /v1/places finds counties by name.');
-  }
-  const found = choose(named, 'FIPS code', false);
-  if (zipCode === undefined || found.kind !== 'found') return found;
-  if (listed.some((each) => each.county === found.county)) return found;
-  return checkZipCode(await loadZipCodes(), zipCode, found, listed) ?? found;
-}
+  if (zipCode === undefined)
+    return county === undefined
+      ? refuse('zipCode', 'Add a ZIP code or a county.')
+      : choose(named, 'FIPS code');
 
-/** Returns a refusal if the ZIP code is certainly not in the county. */
-function checkZipCode(
-  zipCodes: ZipCodes,
-  zipCode: string,
-  { county, name }: County,
-  listed: readonly County[],
-): Location | undefined {
+  const zipCodes = await atlas.zipCodes();
   const main = zipCodes.findCity(zipCode)?.counties ?? [];
-  const known = listed.length > 0 ? listed : main;
-  if (known.length === 0) return mayBeNew(zipCodes, zipCode, county) ? undefined : unknownZipCode;
-  const isPossible = main.some((each) =>
-    listed.length > 0 ? each.county === county : areNear(each.county, county),
-  );
-  if (isPossible) return undefined;
-  return refuse(
-    'zipCode',
-    `This ZIP code is in ${listNames(known)}, not in ${name}. Correct one of the two.`,
-  );
+  const listed = await findCensusCounties(atlas, zipCode, named);
+  if (county === undefined) {
+    if (listed.length > 0) return choose(listed, 'ZIP code');
+    if (main.length > 0) return choose(main, 'ZIP code', true);
+    return refuse('zipCode', 'This ZIP code is unknown. Check it, or add the county.');
+  }
+
+  const confirmed = named.filter((each) => listed.includes(each));
+  const found = choose(confirmed.length > 0 ? confirmed : named, 'FIPS code');
+  if (found.kind !== 'found' || confirmed.length > 0 || named.some((each) => main.includes(each)))
+    return found;
+  if (listed.length > 0)
+    return refuse(
+      'zipCode',
+      `This ZIP code is in ${listNames(listed)}, not in ${found.name}. Correct one of the two.`,
+    );
+  // GeoNames lacks the territories.
+  const isUnknowable = main.length === 0 && zipCodes.countIn(found.county) === 0;
+  return isUnknowable ? found : { ...found, otherCounties: main.map(({ name }) => name) };
 }
 
-/** The table lacks the territories and the newest ZIP codes, which begin with the same three digits as those nearby. */
-function mayBeNew(zipCodes: ZipCodes, zipCode: string, county: string): boolean {
-  if (zipCodes.countIn(county) === 0) return true;
-  const first = Number(zipCode.slice(0, 3)) * 100;
-  const similar = Array.from({ length: 100 }, (_, index) => zipCodes.findCity(String(first + index)));
-  return similar.some((city) => city?.counties.some((each) => each.county === county));
+/**
+ * Returns all counties of a ZIP code that the Census Bureau lists. The lists are loaded by state, and 137 ZIP codes cross a
+ * state line, so it looks in each state that the ZIP code could reach.
+ *
+ * @param named counties in which the ZIP code may be, too
+ */
+export async function findCensusCounties(
+  atlas: Atlas,
+  zipCode: string,
+  named: readonly County[] = [],
+): Promise<County[]> {
+  const near = (await atlas.zipCodes()).findNear(zipCode);
+  const states = new Set([
+    ...near.flatMap(({ county }) => listNearStates(county)),
+    ...named.map(({ state }) => state),
+  ]);
+  const codes: string[] = [];
+  for (const state of states) codes.push(...(await atlas.countiesOf(state, zipCode)));
+  return [...new Set(codes.flatMap(toCounties))];
 }
 
-function choose(counties: readonly County[], given: string, isAssumed: boolean): Location {
+function choose(counties: readonly County[], given: string, isAssumed = false): Location {
   const [only, ...others] = counties;
   if (only !== undefined && others.length === 0) return { kind: 'found', ...only, isAssumed };
   const detail = `This ${given} could be in ${listNames(counties)}. Send the county where the household lives.`;
@@ -83,5 +94,3 @@ const listNames = (counties: readonly County[]): string =>
 function refuse(property: 'county' | 'zipCode', detail: string): Location {
   return { kind: 'refused', property, detail };
 }
-
-const unknownZipCode = refuse('zipCode', 'This ZIP code is unknown. Check it, or send only the county.');

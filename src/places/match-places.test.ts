@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { toCounties } from './counties.ts';
 import { matchPlaces } from './match-places.ts';
 import { loadZipCodes } from './zip-codes.ts';
 
@@ -49,7 +50,10 @@ test('five digits are a ZIP code or a FIPS code, also a former one', () => {
 });
 
 test("the Census Bureau's list adds the other counties of a ZIP code after the main one", () => {
-  expect(find('77380', ['48201', '48339'])).toEqual(['Montgomery County, TX', 'Harris County, TX']);
+  expect(find('77380', ['48201', '48339'].flatMap(toCounties))).toEqual([
+    'Montgomery County, TX',
+    'Harris County, TX',
+  ]);
 });
 
 test('Connecticut has the counties of its rating areas, not planning regions', () => {

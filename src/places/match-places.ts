@@ -39,7 +39,7 @@ function dropCountry(text: string): string[] {
 export function matchPlaces(
   zipCodes: ZipCodes,
   text: string,
-  censusCounties: readonly string[] = [],
+  censusCounties: readonly County[] = [],
 ): Place[] {
   const zipCode = readZipCode(text);
   const words = dropCountry(text);
@@ -52,10 +52,10 @@ export function matchPlaces(
   return [...unique.values()];
 }
 
-function matchZipCode(zipCodes: ZipCodes, zipCode: string, censusCounties: readonly string[]): Place[] {
+function matchZipCode(zipCodes: ZipCodes, zipCode: string, censusCounties: readonly County[]): Place[] {
   const city = zipCodes.findCity(zipCode);
   const main = city?.counties ?? [];
-  const listed = censusCounties.length > 0 ? censusCounties.flatMap(toCounties) : main;
+  const listed = censusCounties.length > 0 ? censusCounties : main;
   return listed
     .toSorted((a, b) => Number(main.includes(b)) - Number(main.includes(a)))
     .map((county) => ({ ...county, ...(city && { city: city.name }), zipCode }));

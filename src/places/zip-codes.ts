@@ -33,6 +33,14 @@ export class ZipCodes {
     return position ? this.#readCity(position) : undefined;
   }
 
+  /** Returns the main county of a ZIP code or, for one that is newer than the table, of another with its first digits. */
+  findNear(zipCode: string): readonly County[] {
+    const first = Number(zipCode.slice(0, 3)) * 100;
+    const position =
+      this.#positions[Number(zipCode)] || this.#positions.subarray(first, first + 100).find(Boolean);
+    return position ? this.#readCity(position).counties : [];
+  }
+
   /** Returns the cities whose key begins with a text. */
   *findCities(key: string): Generator<City> {
     const wanted = `\n${key}`;

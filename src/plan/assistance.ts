@@ -1,8 +1,8 @@
 /** The help that a household gets: public programs, cost-sharing reductions and the premium tax credit. In cents. */
 import { type Benchmark, findBenchmark, type NoBenchmark } from './benchmark.ts';
-import { type Contribution, findContribution, findPovertyLine, type Means } from './contribution.ts';
+import { type Basis, type Contribution, findContribution, findPovertyLine } from './contribution.ts';
 import type { Variant } from './id.ts';
-import { childLimits, type Law, type YearLaw } from './law.ts';
+import type { Law, YearLaw } from './law.ts';
 import type { Market } from './market.ts';
 import { toCents } from './money.ts';
 import type { Place } from './premium.ts';
@@ -13,9 +13,11 @@ import { findSilverVariant } from './variant.ts';
 export interface Assistance {
   /** For each person of the request. */
   readonly programs: readonly Program[];
-  /** The people without a program; if there are none, everybody, at full price. */
+  /** Of those who need coverage, the people without a program; if there are none, all of them, at full price. */
   readonly enrollees: readonly QuotePerson[];
   readonly silverVariant: Variant;
+  /** What those who can get a credit would have on a policy without those who cannot, if that is another variant. */
+  readonly separateVariant?: Variant | undefined;
   /** Undefined if the request has neither an income nor a credit. */
   readonly credit: Credit | undefined;
 }
@@ -33,10 +35,13 @@ export interface Credit {
   readonly noBenchmark?: NoBenchmark;
 }
 
-interface Basis extends Means {
-  readonly law: YearLaw;
-  readonly householdSize: number;
-}
+export const needsCoverage = (person: QuotePerson): boolean => person.needsCoverage !== false;
+
+export const isCreditEligible = (person: QuotePerson): boolean => person.isCreditEligible !== false;
+
+/** There is no help with dental and small-group plans. */
+export const isSubsidized = ({ market = 'individual', coverage = 'medical' }: QuoteRequest): boolean =>
+  market === 'individual' && coverage === 'medical';
 
 export function findAssistance(
   request: QuoteRequest,
@@ -46,17 +51,25 @@ export function findAssistance(
   law: Law,
 ): Assistance {
   const { people } = request;
+  if (!isSubsidized(request))
+    return { programs: [], enrollees: people.filter(needsCoverage), silverVariant: '01', credit: undefined };
   const found = findBasis(request, law[market.planYear], state);
   const basis = typeof found === 'object' ? found : undefined;
+  const day = place.day ?? `${market.planYear}-01-01`;
+  // What rules out a credit, such as an immigration status, often rules out the public programs as well.
+  const mayHaveProgram = (person: QuotePerson) => needsCoverage(person) && isCreditEligible(person);
   const programs = people.map(
-    ({ age, program }) => program ?? (basis === undefined ? 'none' : guessProgram(age, state, basis)),
+    (person) =>
+      person.program ?? (basis && mayHaveProgram(person) ? guessProgram(person, basis, day) : 'none'),
   );
-  const buyers = people.filter((_, index) => programs[index] === 'none');
+  const buyers = people.filter((person, index) => needsCoverage(person) && programs[index] === 'none');
+  const eligible = buyers.filter(isCreditEligible);
   const contribution = basis && findContribution(basis.law, basis);
 
   function findCredit(): Credit | undefined {
     if (found === undefined && request.credit === undefined) return undefined;
     if (buyers.length === 0) return { status: 'other-program', amount: 0, basis };
+    if (eligible.length === 0) return { status: 'not-eligible', amount: 0, basis };
     if (request.credit !== undefined)
       return { status: 'estimated', amount: toCents(request.credit), given: 'credit', basis };
     if (typeof found === 'string') return { status: found };
@@ -66,16 +79,25 @@ export function findAssistance(
       const amount = subtractFrom(toCents(request.benchmark));
       return { status: 'estimated', amount, given: 'benchmark', basis, contribution };
     }
-    const benchmark = findBenchmark(market, place, buyers);
+    const benchmark = findBenchmark(market, place, eligible);
     if ('reason' in benchmark) return { status: 'no-benchmark', basis, contribution, noBenchmark: benchmark };
     return { status: 'estimated', amount: subtractFrom(benchmark.premium), basis, contribution, benchmark };
   }
 
-  const enrollees = buyers.length > 0 ? buyers : people;
-  const qualifies = buyers.length > 0 && typeof contribution === 'object';
-  const areAllTribalMembers = enrollees.every(({ isTribalMember }) => isTribalMember);
-  const silverVariant = findSilverVariant(areAllTribalMembers, qualifies ? basis : undefined);
-  return { programs, enrollees, silverVariant, credit: findCredit() };
+  // Everyone on a policy gets the least generous variant that any of them qualifies for (45 CFR 155.305(g)(3)).
+  function findVariant(policy: readonly QuotePerson[]): Variant {
+    const qualifies = typeof contribution === 'object' && policy.every((each) => eligible.includes(each));
+    return findSilverVariant(
+      policy.every(({ isTribalMember }) => isTribalMember),
+      qualifies ? basis : undefined,
+    );
+  }
+
+  const enrollees = buyers.length > 0 ? buyers : people.filter(needsCoverage);
+  const silverVariant = findVariant(enrollees);
+  const separate = eligible.length > 0 ? findVariant(eligible) : silverVariant;
+  const separateVariant = separate === silverVariant ? undefined : separate;
+  return { programs, enrollees, silverVariant, separateVariant, credit: findCredit() };
 }
 
 function findBasis(
@@ -85,11 +107,12 @@ function findBasis(
 ): Basis | 'unknown-year' | 'unknown-state' | undefined {
   if (income === undefined) return undefined;
   if (law === undefined) return 'unknown-year';
-  if (childLimits[state] === undefined) return 'unknown-state';
+  if (law.states.medicaid[state] === undefined) return 'unknown-state';
   return {
     law,
+    state,
     householdSize,
     income: toCents(income),
-    povertyLine: findPovertyLine(law, state, householdSize),
+    povertyLine: findPovertyLine(law.poverty, state, householdSize),
   };
 }

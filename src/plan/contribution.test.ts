@@ -16,7 +16,7 @@ const years = {
 const contribute = (year, state, size, income) =>
   findContribution(years[year], {
     income: income * 100,
-    povertyLine: findPovertyLine(years[year], state, size),
+    povertyLine: findPovertyLine(years[year].poverty, state, size),
   });
 
 test.each([

@@ -1,5 +1,5 @@
 /** Whether a household can buy a plan, and at what premium. */
-import { type Household, hasOnlyChildren } from './household.ts';
+import type { Household } from './household.ts';
 import {
   appliesAt,
   coversAddress,
@@ -20,7 +20,7 @@ export function isOfferedTo(
   hasExemption = false,
 ): boolean {
   if (day !== undefined && !isValidOn(plan, day)) return false;
-  if (plan.offeredTo === (hasOnlyChildren(household) ? 'adults' : 'children')) return false;
+  if (plan.offeredTo === (household.hasOnlyChildren ? 'adults' : 'children')) return false;
   return plan.kind.metal !== 'catastrophic' || hasExemption || household.oldestAge < catastrophicAgeLimit;
 }
 

@@ -58,7 +58,9 @@ export function toFamily({ people = [] }: GroupEmployee): Family | Note {
   const employee =
     people.find(({ relationship }) => relationship === 'self') ??
     people.find(({ relationship }) => relationship === undefined);
-  return employee === undefined ? invalid('Add the employee to people.') : { employee, people };
+  if (employee === undefined) return invalid('Add the employee to people.');
+  const self = { ...employee, relationship: 'self' } as const;
+  return { employee: self, people: people.with(people.indexOf(employee), self) };
 }
 
 function hasAge<Stated extends { readonly age?: number }>(person: Stated): person is Stated & QuotePerson {

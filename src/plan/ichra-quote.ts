@@ -6,7 +6,7 @@ import { checkIchra } from './ichra.ts';
 import { law } from './law.ts';
 import type { Market } from './market.ts';
 import { fromCents, toCents } from './money.ts';
-import type { QuotedCounty } from './quote.ts';
+import type { QuotedCounty } from './place-notes.ts';
 import type { GroupEmployee, GroupQuote, GroupQuoteRequest, Note } from './types.ts';
 
 type Result = GroupQuote['employees'][number];
@@ -92,10 +92,19 @@ function checkOffer(
 }
 
 /** Returns what the answer must say about a county that was used. */
-export function noteHome({ market, isAssumed }: Home): Note[] {
-  const text =
-    'Each ZIP code without a county is taken to be in its main county. In another, premiums may differ.';
-  return [...noteFictional(withoutMixing(market)), ...(isAssumed ? [{ code: 'main-county', text }] : [])];
+export function noteHome({ market, isAssumed, otherCounties }: Home): Note[] {
+  const notes = [...noteFictional(withoutMixing(market))];
+  if (isAssumed) {
+    const text =
+      'Each ZIP code without a county is taken to be in its main county. In another, premiums may differ.';
+    notes.push({ code: 'main-county', text });
+  }
+  if (otherCounties !== undefined) {
+    const text =
+      "Some employees' ZIP codes are not listed in their counties. The counties were used; check that they are right.";
+    notes.push({ code: 'other-county', text });
+  }
+  return notes;
 }
 
 export function toIchraQuote(

@@ -1,4 +1,5 @@
 import { countsTowardBenchmark } from './kind.ts';
+import { quote } from './quote.ts';
 import { toPlanCard, toRateCard } from './rate-card.ts';
 
 export const county = '48201';
@@ -38,4 +39,14 @@ export function makeMarket(plans, planYear = 2027) {
     cards,
     declared: { objectIds: new Set(ids), missing: { silver: [], dental: [] } },
   };
+}
+
+/** Quotes a person of 40 with $30,000, unless the request says otherwise. A person may be only an age. */
+export function ask(
+  plans,
+  request = {},
+  { state = 'TX', planYear = 2027, market = makeMarket(plans, planYear) } = {},
+) {
+  const people = (request.people ?? [40]).map((each) => (typeof each === 'number' ? { age: each } : each));
+  return quote({ income: 30000, ...request, people }, market, { name: 'A county', state, isAssumed: false });
 }

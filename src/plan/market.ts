@@ -29,3 +29,7 @@ export function oncePerMarket<Result>(derive: (market: Market) => Result): (mark
     return result;
   };
 }
+
+export const hasTiers = oncePerMarket(({ cards }) =>
+  cards.some(({ rates }) => rates.some(({ byTier }) => byTier !== undefined)),
+);

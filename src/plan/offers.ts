@@ -29,26 +29,39 @@ export interface LeftOut {
   readonly reason: Quote['leftOut'][number]['reason'];
 }
 
+export interface Offers {
+  readonly offers: Offer[];
+  readonly leftOut: LeftOut[];
+  readonly household: Household;
+  /** Whether an exemption would add catastrophic plans. */
+  readonly hidesCatastrophic: boolean;
+}
+
 export function findOffers(
   request: QuoteRequest,
   market: Market,
   place: Place,
   { enrollees, silverVariant, credit }: Assistance,
-): { offers: Offer[]; leftOut: LeftOut[]; household: Household } {
+): Offers {
   const { exchange = 'on', hasCatastrophicExemption } = request;
-  const household = toHousehold(enrollees);
+  const household = toHousehold(enrollees, request.market);
   const nonSmokers = enrollees.some(({ usesTobacco }) => usesTobacco)
     ? toTobaccoFreeHousehold(enrollees)
     : undefined;
   const amount = credit?.amount ?? 0;
   const offers: Offer[] = [];
   const leftOut: LeftOut[] = [];
+  let hidesCatastrophic = false;
   for (const card of listCards(request, market, silverVariant)) {
     const { plan } = card;
     const { variant, metal } = plan.kind;
-    if (!isOfferedTo(plan, household, place, hasCatastrophicExemption)) continue;
+    if (!isOfferedTo(plan, household, place, true)) continue;
     const premium = priceCard(card, place, household);
     if (premium === 'not-sold' || premium === 'sold-elsewhere') continue;
+    if (!isOfferedTo(plan, household, place, hasCatastrophicExemption)) {
+      hidesCatastrophic = true;
+      continue;
+    }
     const isOnExchange = exchange !== 'off' && variant !== '00';
     const wanted = isOnExchange ? chooseVariant(plan.kind, silverVariant) : '00';
     const isWanted = (variant ?? '01') === wanted;
@@ -70,7 +83,7 @@ export function findOffers(
       lacksEhbShare: getsCredit && plan.ehbShare === undefined,
     });
   }
-  return { offers, leftOut, household };
+  return { offers, leftOut, household, hidesCatastrophic };
 }
 
 type Choice = Required<Pick<QuoteRequest, 'market' | 'coverage' | 'exchange'>>;

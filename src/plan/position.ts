@@ -66,7 +66,7 @@ export function* findPositions(
 
 /** Returns the plans that would be compared if they had rates for any county, each once. */
 function* listUnrated(choice: PositionChoice, { plans, planYear }: StateMarket): Generator<void, PlanCard[]> {
-  const household = toHousehold([{ age: choice.age }]);
+  const household = toHousehold([{ age: choice.age }], choice.market);
   const anywhere = { county: '', day: toFirstDay(planYear, choice.quarter) };
   const rated = new Set<string>();
   const unrated = new Map<string, PlanCard>();

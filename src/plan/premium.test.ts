@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import { toHousehold } from './household.ts';
-import { lowestPremium, monthlyPremium, toRates } from './premium.ts';
+import { monthlyPremium, toRates } from './premium.ts';
 
 const county = '36001';
 const byAge = { prices: { 0: 300.1, 15: 310, 21: 500, 40: 650.25, 64: 1500 } };
@@ -14,9 +14,12 @@ const byTier = {
   },
 };
 
-function price(premiums, people, place = {}) {
+function price(premiums, people, { market, ...place } = {}) {
   const rates = toRates([premiums].flat().map((each) => ({ ratingArea: 1, counties: [county], ...each })));
-  const household = toHousehold(people.map((each) => (typeof each === 'number' ? { age: each } : each)));
+  const household = toHousehold(
+    people.map((each) => (typeof each === 'number' ? { age: each } : each)),
+    market,
+  );
   return monthlyPremium(rates, { county, ...place }, household);
 }
 
@@ -61,7 +64,42 @@ test('family tiers take the two oldest adults for a couple, unless relationships
   expect(price(byTier, [50, 23, 17])).toBe(228000);
   expect(price(byTier, [50, { age: 23, relationship: 'dependent' }, 17])).toBe(137000);
   expect(price(byTier, [22, { age: 20, relationship: 'spouse' }])).toBe(160000);
-  expect(price(byTier, [50, 48, 26])).toBe('no-family-tier');
+});
+
+const self = (age) => ({ age, relationship: 'self' });
+const dependent = (age) => ({ age, relationship: 'dependent' });
+
+test.each([
+  [[10], 800],
+  [[10, 8], 1360],
+  [[dependent(10), dependent(8), dependent(5)], 1370],
+  [[self(12), 10, 8, 5], 1370],
+  [[dependent(23), dependent(17)], 1360],
+])('among children alone, the oldest is the subscriber, and at most three count: %j', (people, dollars) => {
+  expect(price(byTier, people)).toBe(100 * dollars);
+});
+
+test.each([
+  [[50, 48, 26], 1600 + 800],
+  [[50, 48, 30, 28, 9], 2280 + 2 * 800],
+  [[self(55), dependent(26)], 800 + 800],
+  [[self(55), dependent(27), dependent(25)], 1360 + 800],
+])('a third adult, or a dependent of 26, adds a single policy: %j', (people, dollars) => {
+  expect(price(byTier, people)).toBe(100 * dollars);
+});
+
+test('an employee is an adult at any age', () => {
+  const both = { ...byTier, prices: { 0: 329.6 }, lastAge: 20 };
+  const market = 'small-group';
+  expect([[self(19)], [19], [self(19), 1]].map((people) => price(both, people, { market }))).toEqual([
+    80000, 80000, 136000,
+  ]);
+  expect(price(byAge, [self(20), 3, 2, 1], { market })).toBe(31000 + 3 * 30010);
+});
+
+test('a parent under 21 is not one of the three children who pay, but the oldest sibling is', () => {
+  expect(price(byAge, [self(20), ...[4, 3, 2, 1].map(dependent)])).toBe(31000 + 3 * 30010);
+  expect(price(byAge, [self(20), 4, 3, 2, 1])).toBe(31000 + 2 * 30010);
 });
 
 test('with tiers and rates by age, tiers apply unless only children enroll', () => {
@@ -69,10 +107,10 @@ test('with tiers and rates by age, tiers apply unless only children enroll', () 
   expect([[40, 8], [8], [8, 5]].map((ages) => price(both, ages))).toEqual([136000, 32960, 65920]);
 });
 
-test("adults whom no tier fits never pay a child's rate", () => {
-  const adults = [50, 48, 26];
+test("adults whose tier is missing never pay a child's rate", () => {
+  const adults = [50, 48, 25, 24];
   expect(price({ ...byTier, prices: { 0: 329.6 } }, adults)).toBe('no-family-tier');
-  expect(price({ ...byTier, prices: { 0: 329.6, 21: 800 } }, adults)).toBe(240000);
+  expect(price({ ...byTier, prices: { 0: 329.6, 21: 800 } }, adults)).toBe(320000);
 });
 
 test('rates for part of a county need a ZIP code in that part', () => {
@@ -90,11 +128,10 @@ test('the day selects the quarter; without one, the first rates apply', () => {
   expect(days.map((day) => price(quarters, [21], { day }))).toEqual([40000, 40000, 44000, 'not-sold']);
 });
 
-test('of two rates at one place the higher counts, while the lowest premium looks everywhere', () => {
+test('of two rates at one place the higher counts', () => {
   const premiums = [
     { ratingArea: 1, prices: { 0: 800 } },
     { ratingArea: 2, prices: { 0: 1 } },
   ];
   expect(price(premiums, [21])).toBe(80000);
-  expect(lowestPremium(toRates(premiums), toHousehold([{ age: 21 }]))).toBe(100);
 });

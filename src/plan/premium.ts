@@ -1,5 +1,5 @@
 /** A plan's monthly premium for a household, before any tax credit. Amounts are in cents. */
-import { adultAge, type FamilyTier, type Household, hasOnlyChildren } from './household.ts';
+import { adultAge, type FamilyTier, type Household } from './household.ts';
 import { toCents } from './money.ts';
 import type { Premium } from './types.ts';
 
@@ -106,7 +106,7 @@ export function appliesAt(rates: Rates, place: Place): boolean {
 
 /**
  * Why there is no premium. `not-sold`: not at this place, on this day or at these ages. `unknown-rate`: sold, but a rate is
- * missing. `no-family-tier`: sold by family tier, and none fits these people.
+ * missing. `no-family-tier`: sold by family tier, without a rate for the tier of these people.
  */
 export type NoPremium = 'not-sold' | 'unknown-rate' | 'no-family-tier';
 
@@ -128,24 +128,16 @@ export function monthlyPremium(
   return result;
 }
 
-/** Returns a plan's lowest premium wherever it is sold; undefined if it has none for this household. */
-export function lowestPremium(planRates: readonly Rates[], household: Household): number | undefined {
-  const premiums = planRates
-    .map((rates) => priceHousehold(rates, household))
-    .filter((each) => typeof each === 'number');
-  return premiums.length === 0 ? undefined : Math.min(...premiums);
-}
-
 /**
  * A premium is by age or by family tier, never both. Where a plan has both (New York), rates by age are for children
- * alone. Adults whom no tier fits pay by age only if the plan has rates for adults.
+ * alone. Adults whose tier it lacks pay by age only if the plan has rates for adults.
  */
 export function priceHousehold(rates: Rates, household: Household): number | NoPremium {
   if (rates.byTier === undefined) return priceByAge(rates, household);
   const byTier = priceByTier(rates, household);
   if (rates.byAge === undefined) return byTier;
   const byAge = priceByAge(rates, household);
-  if (hasOnlyChildren(household)) return byAge === 'not-sold' ? byTier : byAge;
+  if (household.hasOnlyChildren) return byAge === 'not-sold' ? byTier : byAge;
   if (typeof byTier === 'number' || byAge === 'not-sold') return byTier;
   return hasAdultRates(rates.byAge) ? byAge : byTier;
 }
@@ -156,12 +148,17 @@ function hasAdultRates(byAge: Int32Array): boolean {
   return byAge.subarray(first).some((rate) => rate !== byAge[first - 1]);
 }
 
-function priceByTier({ byTier, byAge, lastAge }: Rates, { tier, oldestAge }: Household): number | NoPremium {
+function priceByTier(
+  { byTier, byAge, lastAge }: Rates,
+  { tier, singles, oldestAge }: Household,
+): number | NoPremium {
   // Next to tiers, a last age below 21 only ends the child-only rate.
   const limitsTiers = lastAge !== undefined && (byAge === undefined || lastAge >= adultAge);
   if (limitsTiers && oldestAge > lastAge) return 'not-sold';
-  const price = tier === undefined ? undefined : byTier?.[tier];
-  return price === undefined ? 'no-family-tier' : toCents(price);
+  const price = byTier?.[tier];
+  const single = singles === 0 ? 0 : byTier?.adult;
+  if (price === undefined || single === undefined) return 'no-family-tier';
+  return toCents(price) + singles * toCents(single);
 }
 
 function priceByAge(

@@ -1,3 +1,4 @@
+import { needsCoverage } from './assistance.ts';
 import { findDefaultPrice } from './care-years.ts';
 import type { QuoteRequest } from './types.ts';
 
@@ -12,6 +13,7 @@ export function findQuoteFaults(request: QuoteRequest): { pointer: string; detai
   if (householdSize !== undefined && householdSize < people.length) {
     add('/householdSize', 'must be at least the number of people; quote separate tax households separately');
   }
+  if (!people.some(needsCoverage)) add('/people', 'must have at least one person who needs coverage');
   if (benchmark !== undefined && income === undefined) add('/income', 'is required together with benchmark');
   if (request.previousIncome !== undefined) {
     if (income === undefined) add('/income', 'is required together with previousIncome');

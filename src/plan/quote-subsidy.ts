@@ -1,13 +1,13 @@
 /** Explains a tax credit, or why there is none. */
 import type { Credit } from './assistance.ts';
 import type { NoBenchmark } from './benchmark.ts';
-import { toPovertyPercent } from './contribution.ts';
+import { findIncomeLimit, toPovertyPercent } from './contribution.ts';
 import { toMoney } from './cost-sharing.ts';
 import { type Variant, variantLabels } from './id.ts';
 import { fromCents } from './money.ts';
 import type { Subsidy } from './types.ts';
 
-const dollars = (cents: number): string => toMoney(fromCents(cents));
+export const dollars = (cents: number): string => toMoney(fromCents(cents));
 
 export function toSubsidy(
   credit: Credit,
@@ -15,6 +15,7 @@ export function toSubsidy(
   givenBenchmark: number | undefined,
 ): Subsidy {
   const { status, amount, basis, contribution, benchmark, noBenchmark } = credit;
+  const incomeLimit = basis && findIncomeLimit(basis.law, basis);
   return {
     status,
     reason: noBenchmark?.reason,
@@ -26,6 +27,7 @@ export function toSubsidy(
     issuerCount: benchmark?.issuerCount,
     povertyLine: basis && fromCents(basis.povertyLine),
     povertyPercent: basis && toPovertyPercent(basis),
+    incomeLimit: incomeLimit && fromCents(incomeLimit),
     applicablePercentage: contribution && contribution.applicablePercentage / 100,
     yearlyContribution: contribution && fromCents(contribution.yearly),
     monthlyContribution: contribution && fromCents(contribution.monthly),
@@ -41,6 +43,7 @@ const statusDetails = {
   'income-too-high': 'There is no premium tax credit above 400% of the poverty line in this year.',
   'other-program':
     'Everyone probably qualifies for Medicaid, CHIP, Medicare or a state program, so plans are shown at full price.',
+  'not-eligible': 'Nobody in this quote can get a premium tax credit, so plans are shown at full price.',
   'unknown-year':
     'The tax credit figures for this year are not known here, so plans are shown at full price.',
   'unknown-state':
@@ -80,7 +83,7 @@ function listSteps({ amount, given, basis, contribution, benchmark }: Credit): S
   const steps = [
     {
       text: `The poverty line for a household of ${basis.householdSize} is ${dollars(basis.povertyLine)}.`,
-      source: basis.law.povertySource,
+      source: basis.law.poverty.source,
     },
     {
       text: `Your income is ${toPovertyPercent(basis)}% of that, without decimals.`,

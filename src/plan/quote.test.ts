@@ -1,16 +1,7 @@
 import { describe, expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { county, makeMarket, makePlan } from './market.fixture.ts';
-import { quote } from './quote.ts';
+import { ask, county, makeMarket, makePlan } from './market.fixture.ts';
 
-function ask(
-  plans,
-  request = {},
-  { state = 'TX', planYear = 2027, market = makeMarket(plans, planYear) } = {},
-) {
-  const people = (request.people ?? [40]).map((each) => (typeof each === 'number' ? { age: each } : each));
-  return quote({ income: 30000, ...request, people }, market, { name: 'A county', state, isAssumed: false });
-}
 const byName = ({ items }, property) =>
   Object.fromEntries(items.map((item) => [item.planName, item[property]]));
 
@@ -65,6 +56,17 @@ describe('the credit', () => {
       dental('D2', 40, 0.375),
     ];
     expect(ask(market, { income: 65000, people: [40, 10] }).subsidy.benchmark).toBe(640);
+  });
+
+  test("counts a children's dental plan that is priced by family tier", () => {
+    const familyPrices = { adult: 45, adultAndOneChild: 62 };
+    const market = [
+      makePlan('S', { 0: 260, 21: 520 }),
+      dental('low', 30),
+      dental('high', 40),
+      makePlan('tiers', {}, { metalLevel: 'Low', rates: { familyPrices } }),
+    ];
+    expect(ask(market, { income: 110000, people: [40, 38, 10, 8] }).subsidy.benchmark).toBe(1560 + 62);
   });
 
   test('pays no extra benefits, as in 26 CFR 1.36B-3(j)(3), examples 1 and 2', () => {
@@ -260,4 +262,13 @@ test('says when it prices several families as one, or assumes the first quarter'
   expect(codes({ people: [50, 48, 25] })).not.toContain('one-family');
   expect(codes({ market: 'small-group' })).toContain('first-quarter');
   expect(codes({ market: 'small-group', effectiveDate: '2027-07-01' })).not.toContain('first-quarter');
+});
+
+test('says that catastrophic plans exist where age hides them', () => {
+  const isNoted = (market, request) =>
+    ask(market, request).assumptions.some(({ code }) => code === 'catastrophic-exemption');
+  expect(isNoted(plans, { people: [30] })).toBe(true);
+  expect(isNoted(plans, { people: [29] })).toBe(false);
+  expect(isNoted(plans, { hasCatastrophicExemption: true })).toBe(false);
+  expect(isNoted(plans.slice(0, -1), {})).toBe(false);
 });

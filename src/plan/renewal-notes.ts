@@ -1,5 +1,5 @@
 /** Explains a renewal to the shopper: what happens to the plan, what was assumed, and why an amount is unknown. */
-import type { Assistance } from './assistance.ts';
+import { type Assistance, isCreditEligible, needsCoverage } from './assistance.ts';
 import { toPlanId } from './crosswalk.ts';
 import { independentAge } from './household.ts';
 import { variantLabels } from './id.ts';
@@ -56,8 +56,8 @@ export function noteYear(offer: Offer | undefined, year: Year): Note[] {
   const { planYear } = year.market;
   if (offer === undefined) {
     const text =
-      year.request.people.length === 0
-        ? `There is no ${planYear} premium, because no one in this quote had been born yet.`
+      year.assistance.enrollees.length === 0
+        ? `There is no ${planYear} premium, because no one who needs coverage had been born yet.`
         : `Your ${planYear} premium is unknown, because no stored rate fits your household and address in that year.`;
     return [{ code: 'unknown-premium', text }];
   }
@@ -95,6 +95,14 @@ export function noteHousehold(before: Year, now: Year): Note[] {
   const { income, previousIncome } = now.request;
   const sameIncome = income !== undefined && previousIncome === undefined ? ', with the same income' : '';
   add('year-younger', `Amounts for ${last} assume that everyone was a year younger${sameIncome}.`);
+  if (!before.request.people.every(needsCoverage))
+    add('same-coverage', `Amounts for ${last} leave out the people who need no coverage in ${next}.`);
+  if (before.assistance.credit !== undefined && !before.assistance.enrollees.every(isCreditEligible)) {
+    add(
+      'same-eligibility',
+      `Amounts for ${last} assume that whoever can't get a tax credit in ${next} had none then, either. If they had one, you paid less than shown.`,
+    );
+  }
 
   const { enrollees } = now.assistance;
   const agesBefore = before.assistance.enrollees.map(({ age }) => age);
@@ -102,7 +110,7 @@ export function noteHousehold(before: Year, now: Year): Note[] {
   if (agesBefore.length > 0 && agesBefore.map((age) => age + 1).join() !== agesNow.join()) {
     add(
       'different-people',
-      `The premiums cover different people, because of a birth or a public program such as Medicare. Ages in ${last}: ${agesBefore.join(', ')}. In ${next}: ${agesNow.join(', ')}.`,
+      `The premiums cover different people, because of a birth or a public program such as Medicaid or Medicare. Ages in ${last}: ${agesBefore.join(', ')}. In ${next}: ${agesNow.join(', ')}.`,
     );
   }
   const unstated = Math.max(...agesNow) >= independentAge + minParentYears ? 'dependent' : 'self';

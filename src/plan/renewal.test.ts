@@ -166,3 +166,29 @@ test("lists each of last year's plans once, whoever may buy it now", () => {
   const plans = listPreviousPlans({ people: [{ age: 50 }] }, makeMarket(makeYear(2026), 2026));
   expect(plans.map(({ objectId }) => objectId)).toEqual([first, second, young, third].map((id) => toId(id)));
 });
+
+test('keeps who needs coverage and who gets a credit in both years, and says so', () => {
+  const renewWith = (spouse) =>
+    ask(toId(first), { income: 45_000, people: [{ age: 40 }, { age: 40, ...spouse }] });
+  const atWork = renewWith({ needsCoverage: false });
+  expect([atWork.previous.premium, atWork.premium]).toEqual([500, 610]);
+  expect(codes(atWork)).toContain('same-coverage');
+  const ineligible = renewWith({ isCreditEligible: false });
+  expect(ineligible).toMatchObject({
+    premium: 1220,
+    credit: atWork.credit,
+    previous: { premium: 1000, credit: atWork.previous.credit },
+  });
+  expect(codes(ineligible)).toContain('same-eligibility');
+});
+
+test('a pregnancy did not exist a year earlier', () => {
+  const renewal = ask(toId(first), { income: 45_000, people: [{ age: 30 }, { age: 30, isPregnant: true }] });
+  expect([renewal.previous.premium, renewal.premium]).toEqual([1000, 600]);
+  expect(codes(renewal)).toContain('different-people');
+});
+
+test('has no earlier premium if only a newborn needs coverage', () => {
+  const renewal = ask(toId(first), { people: [{ age: 30, needsCoverage: false }, { age: 0 }] });
+  expect([renewal.previous.premium, renewal.premium]).toEqual([undefined, 200]);
+});

@@ -1,5 +1,6 @@
 /** What becomes of a household's current plan in the quoted year, and what it pays in both years. */
 import { groupBy } from '../lib/group-by.ts';
+import { findAssistance } from './assistance.ts';
 import { type Crosswalk, findSuccessor, toPlanId } from './crosswalk.ts';
 import { isOfferedTo, priceCard } from './eligibility.ts';
 import { withoutMixing } from './fictional.ts';
@@ -9,7 +10,7 @@ import { law as currentLaw, type Law } from './law.ts';
 import { type Market, oncePerMarket } from './market.ts';
 import { fromCents } from './money.ts';
 import { findOffers, type LeftOut, type Offer } from './offers.ts';
-import { findQuoteAssistance, isOfKind } from './quote.ts';
+import { isOfKind } from './quote.ts';
 import { netPremium } from './quote-item.ts';
 import { toSubsidy } from './quote-subsidy.ts';
 import type { PlanCard, RateCard } from './rate-card.ts';
@@ -45,7 +46,7 @@ export function renew(
   const toYear = (asked: QuoteRequest, stored: Market): Year => {
     const market = withoutMixing(stored);
     const place = { county: market.county, zipCode: asked.zipCode, day: asked.effectiveDate };
-    const assistance = findQuoteAssistance(asked, market, place, markets.state, law);
+    const assistance = findAssistance(asked, market, place, markets.state, law);
     const { credit } = assistance;
     const isCreditKnown = credit === undefined ? request.credit === undefined : credit.amount !== undefined;
     return { request: asked, market, place, assistance, isCreditKnown };
@@ -131,7 +132,7 @@ function offerOneOf(
 
 /** They have this variant, whichever their income suggests. */
 function priceCurrentPlan(card: RateCard, before: Year): Offer | undefined {
-  if (before.request.people.length === 0) return undefined;
+  if (before.assistance.enrollees.length === 0) return undefined;
   const assistance = { ...before.assistance, silverVariant: card.plan.kind.variant ?? '01' };
   const found = offerOneOf([card], { ...before, assistance }, false);
   return found && 'premium' in found ? found : undefined;
@@ -144,7 +145,7 @@ function findNextPlan(
 ): { status: Renewal['status']; plan?: PlanCard; offer?: Offer } {
   const successor = findSuccessor(crosswalk, toPlanId(current), now.place);
   const { request, market, assistance } = now;
-  const household = toHousehold(assistance.enrollees);
+  const household = toHousehold(assistance.enrollees, request.market);
   const hasAgedOff = !isOfferedTo(
     current,
     household,

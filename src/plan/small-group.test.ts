@@ -148,3 +148,18 @@ test('bounds the shares of a large census, and says so', () => {
   expect(items.map(({ shares }) => shares?.length)).toEqual([...Array(5).fill(5_000), undefined]);
   expect(assumptions.map(({ code }) => code)).toContain('some-shares');
 });
+
+test('an employee under 21 gets plans for adults, and none for children only', () => {
+  const plans = ['adults', 'children'].map((offeredTo) => makeGroupPlan(offeredTo, byAge, { offeredTo }));
+  expect(quoteGroup(plans, { employees: [toRow(19, 3, 2, 1)] }).items).toMatchObject([
+    { planName: 'adults', premium: 800 },
+  ]);
+});
+
+test('without small-group plans, it says what the federal files lack', () => {
+  const isNoted = (plan) =>
+    quoteGroup([plan], { employees: [toRow(30)] }).assumptions.some(
+      ({ code }) => code === 'no-small-group-plans',
+    );
+  expect([makePlan('individual', 400), makeGroupPlan('group', 400)].map(isNoted)).toEqual([true, false]);
+});

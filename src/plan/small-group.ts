@@ -9,7 +9,7 @@ import { type Family, toFamily } from './group-faults.ts';
 import type { Market } from './market.ts';
 import { fromCents } from './money.ts';
 import { findOffers, type LeftOut, type Offer } from './offers.ts';
-import type { QuotedCounty } from './quote.ts';
+import { noteCounty, noteSmallGroupPlans, type QuotedCounty } from './place-notes.ts';
 import { filterOffers, sortOffers, toConditions } from './quote-list.ts';
 import type { PlanCard } from './rate-card.ts';
 import type { GroupQuote, GroupQuoteItem, GroupQuoteRequest, Note, QuotePerson } from './types.ts';
@@ -82,6 +82,7 @@ export function* quoteSmallGroup(
     leftOutTotal: leftOut.size,
     assumptions: [
       ...noteFictional(market),
+      ...noteSmallGroupPlans(market, county),
       ...listAssumptions(request, county, failedTotal, detailed.length < wanted.length),
     ],
     disclaimer,
@@ -201,11 +202,7 @@ function listAssumptions(
     'rating',
     `Each family is rated by itself, in ${county.name}, at the rates for coverage that starts on ${effectiveDate}.`,
   );
-  if (county.isAssumed)
-    add(
-      'main-county',
-      `The ZIP code is mainly in ${county.name}. In another county, plans and rates may differ.`,
-    );
+  notes.push(...noteCounty(county));
   if (contribution === undefined) add('no-contribution', 'No employer contribution is applied.');
   if (employees.length > usualMaxEmployees)
     add('group-size', 'Small-group plans are for employers with up to 50 employees, or 100 in a few states.');

@@ -2,8 +2,8 @@ import { medicareAge } from './programs.ts';
 import type { QuotePerson, QuoteRequest } from './types.ts';
 
 /**
- * Returns the request of the same household a year earlier. Everyone is a year younger, and a child of 0 is not born yet,
- * so `people` may be empty. A benchmark or credit that the caller has sent is not that of the earlier year.
+ * Returns the request of the same household a year earlier. Everyone is a year younger, nobody is pregnant, and a child of
+ * 0 is not born yet, so `people` may be empty. A benchmark or credit that the caller has sent is not that of the earlier year.
  */
 export function toYearEarlier(request: QuoteRequest): QuoteRequest {
   const { benchmark, credit, currentPlan, previousIncome, ...kept } = request;
@@ -22,7 +22,7 @@ export function toYearEarlier(request: QuoteRequest): QuoteRequest {
   };
 }
 
-function toYounger({ age, program, ...person }: QuotePerson): QuotePerson {
+function toYounger({ age, program, isPregnant, ...person }: QuotePerson): QuotePerson {
   const isNewToMedicare = program === 'medicare' && age === medicareAge;
   return { ...person, age: age - 1, ...(program !== undefined && !isNewToMedicare && { program }) };
 }

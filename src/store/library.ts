@@ -45,6 +45,7 @@ const functions = {
   read_plan: 'no-writes',
   declare_market: '',
   read_market: 'no-writes',
+  read_zip_codes: 'no-writes',
   market_state: 'no-writes',
   unindexed: 'no-writes',
   bodies: 'no-writes',

@@ -57,6 +57,31 @@ test('asks for the county of a ZIP code that is in several', async () => {
   expect((await response.json()).counties).toMatchObject([{ county }, { county: '48339' }]);
 });
 
+test('finds the county in the declared ZIP codes of any year and nearby state, before it chooses the year', async () => {
+  const zipCodes = [
+    { zipCode: '77380', counties: [county] },
+    { zipCode: '73949', counties: ['40139', '48421'] },
+  ];
+  const declareEarlier = (body) => call('PATCH', '/v1/markets/TX/2025', { headers, body });
+  await declareEarlier({ zipCodes });
+  const moved = await (await post({ ...household, zipCode: '77380' })).json();
+  const inTwoStates = await (await post({ ...household, zipCode: '73949' })).json();
+  const places = await (await call('GET', '/v1/places?q=73949', { headers })).json();
+  await declareEarlier({ zipCodes: [] });
+  expect(moved).toMatchObject({ county, planYear: 2027, total: 3 });
+  for (const counties of [inTwoStates.counties, places.items])
+    expect(counties).toMatchObject([{ county: '40139' }, { county: '48421' }]);
+});
+
+test("quotes the caller's county where only GeoNames disagrees, with a note", async () => {
+  const answer = await (await post({ ...household, county, zipCode: '75201' })).json();
+  expect(answer.total).toBe(3);
+  expect(answer.assumptions).toContainEqual({
+    code: 'other-county',
+    text: expect.stringContaining('Dallas County'),
+  });
+});
+
 test("never quotes another organization's plans", async () => {
   const other = await authorize({ org: `other.${org}` });
   expect((await (await post({ ...household, planYear: 2027 }, other)).json()).items).toEqual([]);

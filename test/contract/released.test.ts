@@ -36,6 +36,10 @@ const generated = {
   'POST /v1/search request-property-any-of-removed': 'The same list, written without a reference.',
 };
 const exceptions: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  c89f9deb: {
+    'POST /v1/quotes response-property-enum-value-added':
+      'Only requests with `isCreditEligible` get `not-eligible`.',
+  },
   b7f022f6: { ...imports, ...generated },
   '91b6455': {
     ...sinceLast,

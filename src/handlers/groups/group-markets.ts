@@ -3,7 +3,7 @@ import type { MarketReader } from '../../markets/market-reader.ts';
 import type { County } from '../../places/counties.ts';
 import { type Address, type Location, locate } from '../../places/locate.ts';
 import type { Market } from '../../plan/market.ts';
-import { confirmPlace, readMarket } from '../quoting.ts';
+import { readMarket, toAtlas } from '../quoting.ts';
 
 /** People times plan variants, over all counties. */
 const maxWork = 50_000_000;
@@ -21,9 +21,8 @@ export class GroupMarkets {
     this.planYear = planYear;
   }
 
-  async locate(address: Address): Promise<Location> {
-    const name = { org: this.#org, planYear: this.planYear };
-    return await confirmPlace(this.#reader, name, address, await locate(address));
+  locate(address: Address): Promise<Location> {
+    return locate(address, toAtlas(this.#reader, this.#org));
   }
 
   /**

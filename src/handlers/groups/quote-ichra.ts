@@ -22,6 +22,7 @@ interface Neighbors {
   readonly members: readonly Member[];
   readonly counties: readonly County[];
   readonly isAssumed: boolean;
+  readonly otherCounties?: readonly string[] | undefined;
 }
 
 type Results = GroupQuote['employees'][number][];
@@ -42,14 +43,19 @@ export async function quoteIchra(
     throw new Failure('invalid-body', 'This census is in more than 1,000 counties. Send it in parts.');
 
   const notes = new Map<string, Note>();
-  const toKey = ({ counties, isAssumed }: Neighbors) =>
-    `${counties.map(({ county }) => county)} ${isAssumed}`;
+  const toKey = ({ counties, isAssumed, otherCounties }: Neighbors) =>
+    `${counties.map(({ county }) => county)} ${isAssumed} ${otherCounties === undefined}`;
   for (const [, alike] of [...Map.groupBy(places, toKey)].sort(([a], [b]) => (a < b ? -1 : 1))) {
     const members = alike.flatMap((each) => each.members);
-    const { counties = [], isAssumed = false } = alike[0] ?? {};
+    const { counties = [], isAssumed = false, otherCounties } = alike[0] ?? {};
     const homes: Home[] = [];
     for (const county of counties)
-      homes.push({ ...county, isAssumed, market: await markets.charge(county, members.length) });
+      homes.push({
+        ...county,
+        isAssumed,
+        otherCounties,
+        market: await markets.charge(county, members.length),
+      });
     for (const note of homes.flatMap(noteHome)) notes.set(note.code, note);
     await inTurns(testAll(request, members, homes, results), signal);
   }
@@ -88,7 +94,7 @@ async function locateAll(
         results[index] = { error: { code: 'unknown-place', text: location.detail } };
     } else if (location.kind === 'ambiguous')
       places.push({ members, counties: location.counties, isAssumed: false });
-    else places.push({ members, counties: toCounties(location.county), isAssumed: location.isAssumed });
+    else places.push({ ...location, members, counties: toCounties(location.county) });
   }
   return places;
 }

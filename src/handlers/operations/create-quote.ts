@@ -10,7 +10,7 @@ import type { Handlers } from '../../routes/generated/handlers.ts';
 import type { components } from '../../routes/generated/types.ts';
 import type { Context } from '../context.ts';
 import { acquireSlot } from '../limits.ts';
-import { askForPlace, confirmPlace, readMarket, refuse } from '../quoting.ts';
+import { askForPlace, readMarket, refuse, toAtlas } from '../quoting.ts';
 import { decodeChangeToken } from '../revision-names.ts';
 import { chooseOrg } from './markets.ts';
 
@@ -23,17 +23,14 @@ export const createQuote: Handlers<Context>['createQuote'] = async (request, con
   const org = chooseOrg(context, principal, body.org);
   const errors = findQuoteFaults(body);
   if (errors.length > 0) return refuse(errors);
-  const guess = await locate(body);
-  if (guess.kind !== 'found') return askForPlace(guess);
 
   const token = decodeChangeToken(headers['change-token']);
   const markets = await context.markets.open(org, token, () => acquireSlot(context, 'searches', request));
-  const planYear = findStatedYear(body) ?? (await findDefaultYear(markets, guess.county, body));
-
-  const place = await confirmPlace(markets, { org, planYear }, body, guess);
+  const place = await locate(body, toAtlas(markets, org));
   if (place.kind !== 'found') return askForPlace(place);
 
   const { state, county } = place;
+  const planYear = findStatedYear(body) ?? (await findDefaultYear(markets, county, body));
   const name = { org, state, planYear };
   const market = await readMarket(markets, name, county);
   const readBefore = () => readMarket(markets, { ...name, planYear: planYear - 1 }, county);

@@ -1,10 +1,11 @@
 import { findCountyYears } from '../../es/lists/county-years.ts';
-import { matchPlaces } from '../../places/match-places.ts';
+import { findCensusCounties } from '../../places/locate.ts';
+import { matchPlaces, readZipCode } from '../../places/match-places.ts';
 import { loadZipCodes } from '../../places/zip-codes.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
-import type { components } from '../../routes/generated/types.ts';
 import { type Context, toCaller } from '../context.ts';
 import { acquireSlot } from '../limits.ts';
+import { toAtlas } from '../quoting.ts';
 import { decodeChangeToken } from '../revision-names.ts';
 
 /** How many counties are checked for plans. The most common name, Franklin, matches fewer. */
@@ -19,29 +20,26 @@ export const findPlaces: Handlers<Context>['findPlaces'] = async (request, conte
   const zipCodes = await loadZipCodes();
   const org = caller.all ? undefined : caller.org;
   const bounds = { timeoutMs: context.searchTimeoutMs, signal };
-  const find = async (censusCounties?: readonly string[]) => {
-    const places = matchPlaces(zipCodes, query.q, censusCounties).slice(0, maxCandidates);
-    const counties = places.map(({ county }) => county);
-    const years = await findCountyYears(context.search, org, counties, bounds);
-    return places
-      .toSorted((a, b) => Number(years.has(b.county)) - Number(years.has(a.county)))
-      .map((place) => ({ ...place, planYears: years.get(place.county) ?? [] }));
-  };
-  const guessed = await find();
-  const censusCounties = await readCensusCounties(context, caller.org, guessed);
-  const places = censusCounties === undefined ? guessed : await find(censusCounties);
-  return { status: 200, headers: {}, body: { items: places.slice(0, query.limit) } };
+  const censusCounties = await readCensusCounties(context, caller.org, readZipCode(query.q));
+  const places = matchPlaces(zipCodes, query.q, censusCounties).slice(0, maxCandidates);
+  const years = await findCountyYears(
+    context.search,
+    org,
+    places.map(({ county }) => county),
+    bounds,
+  );
+  const items = places
+    .toSorted((a, b) => Number(years.has(b.county)) - Number(years.has(a.county)))
+    .slice(0, query.limit)
+    .map((place) => ({ ...place, planYears: years.get(place.county) ?? [] }));
+  return { status: 200, headers: {}, body: { items } };
 };
 
-/** The counties of a ZIP code are declared by state and year, which only its main county tells. */
 async function readCensusCounties(
   { markets }: Context,
   org: string | undefined,
-  places: readonly components['schemas']['Place'][],
-): Promise<readonly string[] | undefined> {
-  const main = places.find(({ zipCode }) => zipCode !== undefined);
-  if (org === undefined || main?.zipCode === undefined) return undefined;
-  const [planYear = new Date().getUTCFullYear()] = main.planYears;
-  const reader = await markets.openLatest(org);
-  return reader.countiesOf({ org, state: main.state, planYear }, main.zipCode);
+  zipCode: string | undefined,
+) {
+  if (org === undefined || zipCode === undefined) return [];
+  return findCensusCounties(toAtlas(await markets.openLatest(org), org), zipCode);
 }

@@ -1340,7 +1340,7 @@ export interface components {
                 counties?: components["schemas"]["County"][];
                 objectIds: components["schemas"]["ObjectId"][];
             }[];
-            /** @description The counties that each ZIP code is in. */
+            /** @description The counties that each ZIP code is in, including those in other states. The list applies to all plan years; where lists differ, the newest year's wins. */
             zipCodes?: {
                 zipCode: string;
                 counties: components["schemas"]["County"][];
@@ -1543,11 +1543,17 @@ export interface components {
         QuotePerson: {
             /** @description Age on the first day of coverage. */
             age: number;
+            /** @description Defaults to true. False for someone on the tax return who buys nothing, such as a spouse covered at work. That person counts toward the household size, but not toward the premium, the benchmark or the care. */
+            needsCoverage?: boolean;
+            /** @description Defaults to true. False for someone who buys the plan but can't get a tax credit: after declining affordable coverage from an employer, after losing Medicaid under the work requirement, or because of an immigration status. That person is in the premium but not in the benchmark, and nobody on the policy gets income-based cost-sharing reductions. */
+            isCreditEligible?: boolean;
+            /** @description The state's Medicaid limit for pregnancy then applies to this person, with a household that is one larger. The household size for the credit stays the same. */
+            isPregnant?: boolean;
             usesTobacco?: boolean;
             /** @description A member of a federally recognized tribe or an Alaska Native corporation shareholder. */
             isTribalMember?: boolean;
             /**
-             * @description Matters for plans priced by family tier. By default, the two oldest people 21 or older are a couple, and others under 26 are dependents.
+             * @description Matters for plans priced by family tier. By default, the two oldest people 21 or older are a couple, and others under 26 are dependents. A third adult, or a dependent of 26 or older, has a single policy.
              * @enum {string}
              */
             relationship?: "self" | "spouse" | "dependent";
@@ -1695,10 +1701,10 @@ export interface components {
         /** @description The premium tax credit, a federal subsidy that lowers the monthly premium. Only for individual medical plans, and only if the request has `income` or `credit`. */
         Subsidy: {
             /**
-             * @description Unless it is `estimated`, plans are shown at full price.
+             * @description Unless it is `estimated`, plans are shown at full price. `not-eligible` occurs only with `isCreditEligible`.
              * @enum {string}
              */
-            status: "estimated" | "income-too-low" | "income-too-high" | "other-program" | "unknown-year" | "unknown-state" | "no-benchmark";
+            status: "estimated" | "income-too-low" | "income-too-high" | "other-program" | "unknown-year" | "unknown-state" | "no-benchmark" | "not-eligible";
             /** @description Why the status is `no-benchmark`. */
             reason?: components["schemas"]["NoBenchmarkReason"];
             /** @description The result, worded for the shopper. */
@@ -1725,6 +1731,8 @@ export interface components {
              * @description Income as a whole-number percentage of the federal poverty level.
              */
             povertyPercent?: number;
+            /** @description The highest yearly income that gets a credit. Absent in a year without a limit. Within 10% of it, `assumptions` has a warning. */
+            incomeLimit?: components["schemas"]["Dollars"];
             /**
              * Format: double
              * @description The percentage of income that the household is expected to pay for the benchmark plan.

@@ -541,7 +541,7 @@ function validate1023(data, { instancePath = "", parentData, parentDataProperty,
 validate1023.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkChanges = validate1059;
 var func3 = Object.prototype.hasOwnProperty;
-var schema626 = { type: "object", additionalProperties: false, required: ["position", "revision", "operation", "objectId", "at", "plan"], properties: { position: { $ref: "#/$defs/Position" }, revision: { $ref: "#/$defs/RevisionNumber" }, operation: { type: "string", enum: ["create", "replace", "patch", "delete", "touch"] }, objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, actor: { type: "string" }, statedByClient: { $ref: "#/$defs/StatedByClient" }, at: { type: "string", format: "date-time" }, etag: { $ref: "#/$defs/EntityTag" }, plan: { anyOf: [{ $ref: "#/$defs/Plan" }, { type: "null" }] } } };
+var schema628 = { type: "object", additionalProperties: false, required: ["position", "revision", "operation", "objectId", "at", "plan"], properties: { position: { $ref: "#/$defs/Position" }, revision: { $ref: "#/$defs/RevisionNumber" }, operation: { type: "string", enum: ["create", "replace", "patch", "delete", "touch"] }, objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, actor: { type: "string" }, statedByClient: { $ref: "#/$defs/StatedByClient" }, at: { type: "string", format: "date-time" }, etag: { $ref: "#/$defs/EntityTag" }, plan: { anyOf: [{ $ref: "#/$defs/Plan" }, { type: "null" }] } } };
 var func0 = require_ucs2length().default;
 var func91 = chooseBranch;
 var pattern1 = new RegExp("^[A-Za-z0-9._~-]{1,2048}$", "u");
@@ -4872,7 +4872,7 @@ function validate288(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema626.properties, key0)) {
+      if (!func3.call(schema628.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["position", "revision", "operation", "objectId", "_org", "actor", "statedByClient", "at", "etag", "plan"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -4948,7 +4948,7 @@ function validate288(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data2 === "create" || data2 === "replace" || data2 === "patch" || data2 === "delete" || data2 === "touch")) {
-        const err13 = { instancePath: instancePath + "/operation", schemaPath: "#/properties/operation/enum", keyword: "enum", params: { allowedValues: schema626.properties.operation.enum }, message: "must be equal to one of the allowed values" };
+        const err13 = { instancePath: instancePath + "/operation", schemaPath: "#/properties/operation/enum", keyword: "enum", params: { allowedValues: schema628.properties.operation.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -5528,9 +5528,9 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1064.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkDeadLetter = validate1065;
-var schema607 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, message: { $ref: "#/$defs/DeadMessage" } } };
-var schema591 = { type: "string", enum: ["search", "history"] };
-var schema612 = { type: "object", additionalProperties: false, required: ["headers", "encoding", "content"], properties: { messageId: { type: "string" }, contentType: { type: "string" }, headers: { type: "object", additionalProperties: true }, encoding: { type: "string", enum: ["utf-8", "base64"] }, content: { type: "string" } } };
+var schema609 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, message: { $ref: "#/$defs/DeadMessage" } } };
+var schema593 = { type: "string", enum: ["search", "history"] };
+var schema614 = { type: "object", additionalProperties: false, required: ["headers", "encoding", "content"], properties: { messageId: { type: "string" }, contentType: { type: "string" }, headers: { type: "object", additionalProperties: true }, encoding: { type: "string", enum: ["utf-8", "base64"] }, content: { type: "string" } } };
 var pattern100 = new RegExp("^[0-9a-f]{32}$", "u");
 function validate1066(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -5625,7 +5625,7 @@ function validate1066(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema607.properties, key0)) {
+      if (!func3.call(schema609.properties, key0)) {
         const err9 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision", "message"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err9];
@@ -5669,7 +5669,7 @@ function validate1066(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err13 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema591.enum }, message: "must be equal to one of the allowed values" };
+        const err13 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema593.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -5790,7 +5790,7 @@ function validate1066(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err24 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema607.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err24 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema609.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err24];
         } else {
@@ -5958,7 +5958,7 @@ function validate1066(data, { instancePath = "", parentData, parentDataProperty,
             errors++;
           }
           if (!(data14 === "utf-8" || data14 === "base64")) {
-            const err40 = { instancePath: instancePath + "/message/encoding", schemaPath: "#/$defs/DeadMessage/properties/encoding/enum", keyword: "enum", params: { allowedValues: schema612.properties.encoding.enum }, message: "must be equal to one of the allowed values" };
+            const err40 = { instancePath: instancePath + "/message/encoding", schemaPath: "#/$defs/DeadMessage/properties/encoding/enum", keyword: "enum", params: { allowedValues: schema614.properties.encoding.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err40];
             } else {
@@ -6054,7 +6054,7 @@ function validate1068(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1068.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkDeadLetterPage = validate1069;
-var schema594 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" } } };
+var schema596 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" } } };
 function validate267(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -6139,7 +6139,7 @@ function validate267(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema594.properties, key0)) {
+      if (!func3.call(schema596.properties, key0)) {
         const err8 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err8];
@@ -6183,7 +6183,7 @@ function validate267(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema591.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema593.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -6304,7 +6304,7 @@ function validate267(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema594.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema596.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err23];
         } else {
@@ -6624,7 +6624,7 @@ function validate1074(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema594.properties, key0)) {
+      if (!func3.call(schema596.properties, key0)) {
         const err8 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err8];
@@ -6668,7 +6668,7 @@ function validate1074(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema591.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema593.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -6789,7 +6789,7 @@ function validate1074(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema594.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema596.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err23];
         } else {
@@ -7446,9 +7446,9 @@ function validate1029(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1029.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkGroupQuote = validate1083;
-var schema433 = { type: "object", additionalProperties: false, required: ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", format: "int32" }, employees: { type: "array", items: { type: "object", additionalProperties: false, properties: { error: { $ref: "#/$defs/Note" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, lowestSilver: { $ref: "#/$defs/Dollars" }, plan: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" } } }, allowance: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" }, affordableCost: { $ref: "#/$defs/Dollars" }, isAffordable: { type: "boolean" }, minimumAllowance: { $ref: "#/$defs/Dollars" } } } }, failedTotal: { type: "integer", format: "int32" }, affordableTotal: { type: "integer", format: "int32" }, minimumAllowance: { $ref: "#/$defs/Dollars" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/GroupQuoteItem" } }, total: { type: "integer", format: "int32" }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, leftOutTotal: { type: "integer", format: "int32" }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
+var schema435 = { type: "object", additionalProperties: false, required: ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", format: "int32" }, employees: { type: "array", items: { type: "object", additionalProperties: false, properties: { error: { $ref: "#/$defs/Note" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, lowestSilver: { $ref: "#/$defs/Dollars" }, plan: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" } } }, allowance: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" }, affordableCost: { $ref: "#/$defs/Dollars" }, isAffordable: { type: "boolean" }, minimumAllowance: { $ref: "#/$defs/Dollars" } } } }, failedTotal: { type: "integer", format: "int32" }, affordableTotal: { type: "integer", format: "int32" }, minimumAllowance: { $ref: "#/$defs/Dollars" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/GroupQuoteItem" } }, total: { type: "integer", format: "int32" }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, leftOutTotal: { type: "integer", format: "int32" }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
 var formats24 = require_formats().fullFormats.int32;
-var schema443 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "employerCost", "employeeCost"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, employerCost: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, familyDeductible: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, familyOutOfPocketLimit: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, shares: { type: "array", items: { type: "object", additionalProperties: false, required: ["employee", "premium", "employerCost", "employeeCost"], properties: { employee: { type: "integer", format: "int32" }, premium: { $ref: "#/$defs/Dollars" }, employerCost: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" } } } } } };
+var schema445 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "employerCost", "employeeCost"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, employerCost: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, familyDeductible: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, familyOutOfPocketLimit: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, shares: { type: "array", items: { type: "object", additionalProperties: false, required: ["employee", "premium", "employerCost", "employeeCost"], properties: { employee: { type: "integer", format: "int32" }, premium: { $ref: "#/$defs/Dollars" }, employerCost: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" } } } } } };
 function validate201(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -7506,7 +7506,7 @@ function validate201(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema443.properties, key0)) {
+      if (!func3.call(schema445.properties, key0)) {
         const err5 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "planName", "issuer", "metalLevel", "planType", "premium", "employerCost", "employeeCost", "deductible", "familyDeductible", "drugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "isHsaEligible", "documents", "shares"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err5];
@@ -8103,7 +8103,7 @@ function validate1084(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema433.properties, key0)) {
+      if (!func3.call(schema435.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["kind", "planYear", "employees", "failedTotal", "affordableTotal", "minimumAllowance", "county", "countyName", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -8125,7 +8125,7 @@ function validate1084(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data0 === "small-group" || data0 === "ichra")) {
-        const err8 = { instancePath: instancePath + "/kind", schemaPath: "#/properties/kind/enum", keyword: "enum", params: { allowedValues: schema433.properties.kind.enum }, message: "must be equal to one of the allowed values" };
+        const err8 = { instancePath: instancePath + "/kind", schemaPath: "#/properties/kind/enum", keyword: "enum", params: { allowedValues: schema435.properties.kind.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err8];
         } else {
@@ -8165,7 +8165,7 @@ function validate1084(data, { instancePath = "", parentData, parentDataProperty,
           let data3 = data2[i0];
           if (data3 && typeof data3 == "object" && !Array.isArray(data3)) {
             for (const key1 of Object.keys(data3)) {
-              if (!func3.call(schema433.properties.employees.items.properties, key1)) {
+              if (!func3.call(schema435.properties.employees.items.properties, key1)) {
                 const err11 = { instancePath: instancePath + "/employees/" + i0, schemaPath: "#/properties/employees/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["error", "county", "countyName", "lowestSilver", "plan", "allowance", "employeeCost", "affordableCost", "isAffordable", "minimumAllowance"] }, message: "must NOT have additional properties" };
                 if (vErrors === null) {
                   vErrors = [err11];
@@ -8765,7 +8765,7 @@ function validate1084(data, { instancePath = "", parentData, parentDataProperty,
                   errors++;
                 }
                 if (!(data32 === "needs-zip-code" || data32 === "unknown-rate" || data32 === "no-family-tier" || data32 === "missing-variant" || data32 === "not-for-everyone")) {
-                  const err64 = { instancePath: instancePath + "/leftOut/" + i2 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/enum", keyword: "enum", params: { allowedValues: schema433.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" };
+                  const err64 = { instancePath: instancePath + "/leftOut/" + i2 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/enum", keyword: "enum", params: { allowedValues: schema435.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" };
                   if (vErrors === null) {
                     vErrors = [err64];
                   } else {
@@ -8961,8 +8961,8 @@ function validate1083(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1083.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkGroupQuoteRequest = validate1087;
-var schema419 = { type: "object", additionalProperties: false, required: ["kind", "employees"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, effectiveDate: { $ref: "#/$defs/Day" }, org: { $ref: "#/$defs/Org" }, employees: { type: "array", minItems: 1, maxItems: 5000, if: { minItems: 5001 }, else: { items: { $ref: "#/$defs/GroupEmployee" } } }, county: { $ref: "#/$defs/County" }, zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, contribution: { type: "object", additionalProperties: false, properties: { employee: { $ref: "#/$defs/Contribution" }, dependents: { $ref: "#/$defs/Contribution" } } }, exchange: { type: "string", enum: ["on", "off", "any"] }, filter: { $ref: "#/$defs/QuoteFilter" }, offset: { type: "integer", minimum: 0, maximum: 1e5 }, limit: { type: "integer", minimum: 0, maximum: 1000 }, include: { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["shares"] } } }, allowance: { $ref: "#/$defs/MonthlyPrice" } } };
-var schema422 = { type: "object", additionalProperties: false, properties: { people: { type: "array", maxItems: 50, if: { minItems: 51 }, else: { items: { type: "object", additionalProperties: false, properties: { age: { type: "number" }, usesTobacco: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] } } } } }, county: { type: "string", maxLength: 64 }, zipCode: { type: "string", maxLength: 64 }, income: { type: "number" }, allowance: { type: "number" } } };
+var schema421 = { type: "object", additionalProperties: false, required: ["kind", "employees"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, effectiveDate: { $ref: "#/$defs/Day" }, org: { $ref: "#/$defs/Org" }, employees: { type: "array", minItems: 1, maxItems: 5000, if: { minItems: 5001 }, else: { items: { $ref: "#/$defs/GroupEmployee" } } }, county: { $ref: "#/$defs/County" }, zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, contribution: { type: "object", additionalProperties: false, properties: { employee: { $ref: "#/$defs/Contribution" }, dependents: { $ref: "#/$defs/Contribution" } } }, exchange: { type: "string", enum: ["on", "off", "any"] }, filter: { $ref: "#/$defs/QuoteFilter" }, offset: { type: "integer", minimum: 0, maximum: 1e5 }, limit: { type: "integer", minimum: 0, maximum: 1000 }, include: { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["shares"] } } }, allowance: { $ref: "#/$defs/MonthlyPrice" } } };
+var schema424 = { type: "object", additionalProperties: false, properties: { people: { type: "array", maxItems: 50, if: { minItems: 51 }, else: { items: { type: "object", additionalProperties: false, properties: { age: { type: "number" }, usesTobacco: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] } } } } }, county: { type: "string", maxLength: 64 }, zipCode: { type: "string", maxLength: 64 }, income: { type: "number" }, allowance: { type: "number" } } };
 function validate190(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -9622,7 +9622,7 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema419.properties, key0)) {
+      if (!func3.call(schema421.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["kind", "planYear", "effectiveDate", "org", "employees", "county", "zipCode", "contribution", "exchange", "filter", "offset", "limit", "include", "allowance"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -9644,7 +9644,7 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data0 === "small-group" || data0 === "ichra")) {
-        const err4 = { instancePath: instancePath + "/kind", schemaPath: "#/properties/kind/enum", keyword: "enum", params: { allowedValues: schema419.properties.kind.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/kind", schemaPath: "#/properties/kind/enum", keyword: "enum", params: { allowedValues: schema421.properties.kind.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -9868,7 +9868,7 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
                             errors++;
                           }
                           if (!(data10 === "self" || data10 === "spouse" || data10 === "dependent")) {
-                            const err21 = { instancePath: instancePath + "/employees/" + i0 + "/people/" + i1 + "/relationship", schemaPath: "#/$defs/GroupEmployee/properties/people/else/items/properties/relationship/enum", keyword: "enum", params: { allowedValues: schema422.properties.people.else.items.properties.relationship.enum }, message: "must be equal to one of the allowed values" };
+                            const err21 = { instancePath: instancePath + "/employees/" + i0 + "/people/" + i1 + "/relationship", schemaPath: "#/$defs/GroupEmployee/properties/people/else/items/properties/relationship/enum", keyword: "enum", params: { allowedValues: schema424.properties.people.else.items.properties.relationship.enum }, message: "must be equal to one of the allowed values" };
                             if (vErrors === null) {
                               vErrors = [err21];
                             } else {
@@ -10168,7 +10168,7 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data20 === "on" || data20 === "off" || data20 === "any")) {
-        const err48 = { instancePath: instancePath + "/exchange", schemaPath: "#/properties/exchange/enum", keyword: "enum", params: { allowedValues: schema419.properties.exchange.enum }, message: "must be equal to one of the allowed values" };
+        const err48 = { instancePath: instancePath + "/exchange", schemaPath: "#/properties/exchange/enum", keyword: "enum", params: { allowedValues: schema421.properties.exchange.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err48];
         } else {
@@ -10288,7 +10288,7 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
               errors++;
             }
             if (!(data25 === "shares")) {
-              const err57 = { instancePath: instancePath + "/include/" + i2, schemaPath: "#/properties/include/else/items/enum", keyword: "enum", params: { allowedValues: schema419.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" };
+              const err57 = { instancePath: instancePath + "/include/" + i2, schemaPath: "#/properties/include/else/items/enum", keyword: "enum", params: { allowedValues: schema421.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" };
               if (vErrors === null) {
                 vErrors = [err57];
               } else {
@@ -10579,7 +10579,7 @@ function validate1031(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1031.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkImportPlansQueryExisting = validate1032;
-var schema1079 = { type: "string", enum: ["keep", "replace"] };
+var schema1081 = { type: "string", enum: ["keep", "replace"] };
 function validate1032(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -10600,7 +10600,7 @@ function validate1032(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "keep" || data === "replace")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1079.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1081.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -10978,7 +10978,7 @@ function validate1095(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1095.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkIndexingState = validate1033;
-var schema1080 = { type: "string", enum: ["pending", "searchable", "failed"] };
+var schema1082 = { type: "string", enum: ["pending", "searchable", "failed"] };
 function validate1033(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -10999,7 +10999,7 @@ function validate1033(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "pending" || data === "searchable" || data === "failed")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1080.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1082.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -11746,7 +11746,7 @@ function validate1036(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1036.evaluated = { dynamicProps: false, dynamicItems: true };
 var checkListPlansQueryFacets = validate1037;
-var schema1084 = { type: "array", maxItems: 6, if: { minItems: 7 }, else: { items: { type: "string", enum: ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
+var schema1086 = { type: "array", maxItems: 6, if: { minItems: 7 }, else: { items: { type: "string", enum: ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
 function validate1037(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -11796,7 +11796,7 @@ function validate1037(data, { instancePath = "", parentData, parentDataProperty,
           errors++;
         }
         if (!(data0 === "planYear" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "issuer" || data0 === "planType")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1084.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1086.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -11846,7 +11846,7 @@ function validate1037(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1037.evaluated = { dynamicProps: false, dynamicItems: true };
 var checkListPlansQueryInclude = validate1038;
-var schema1085 = { type: "array", maxItems: 2, if: { minItems: 3 }, else: { items: { type: "string", enum: ["plan", "total"] } } };
+var schema1087 = { type: "array", maxItems: 2, if: { minItems: 3 }, else: { items: { type: "string", enum: ["plan", "total"] } } };
 function validate1038(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -11896,7 +11896,7 @@ function validate1038(data, { instancePath = "", parentData, parentDataProperty,
           errors++;
         }
         if (!(data0 === "plan" || data0 === "total")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1085.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1087.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -12453,7 +12453,7 @@ function validate1043(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1043.evaluated = { dynamicProps: false, dynamicItems: true };
 var checkListPlansQuerySort = validate1044;
-var schema1094 = { type: "string", enum: ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
+var schema1096 = { type: "string", enum: ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
 function validate1044(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -12474,7 +12474,7 @@ function validate1044(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "objectId" || data === "planType" || data === "-planType" || data === "creationDate" || data === "-creationDate" || data === "planName" || data === "-planName" || data === "deductible" || data === "-deductible" || data === "outOfPocketLimit" || data === "-outOfPocketLimit" || data === "serviceCopay" || data === "-serviceCopay" || data === "premium" || data === "yearWithoutCare" || data === "yearWithDiabetes" || data === "yearAtMost")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1094.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1096.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -12587,7 +12587,7 @@ function validate1045(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1045.evaluated = { dynamicProps: false, dynamicItems: true };
 var checkListPlansQueryVariant = validate1046;
-var schema1096 = { type: "string", enum: ["standard"] };
+var schema1098 = { type: "string", enum: ["standard"] };
 function validate1046(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -12608,7 +12608,7 @@ function validate1046(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "standard")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1096.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1098.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -12717,7 +12717,7 @@ function validate1048(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1048.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkListPositionsQueryExchange = validate1049;
-var schema1099 = { type: "string", enum: ["on", "any"] };
+var schema1101 = { type: "string", enum: ["on", "any"] };
 function validate1049(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -12738,7 +12738,7 @@ function validate1049(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "on" || data === "any")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1099.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1101.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -12751,7 +12751,7 @@ function validate1049(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1049.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkListPositionsQueryMarket = validate1050;
-var schema1100 = { type: "string", enum: ["individual", "small-group"] };
+var schema1102 = { type: "string", enum: ["individual", "small-group"] };
 function validate1050(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -12772,7 +12772,7 @@ function validate1050(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "individual" || data === "small-group")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1100.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1102.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -15835,8 +15835,8 @@ function validate1112(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1112.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkPipeline = validate1113;
-var schema566 = { type: "object", additionalProperties: false, required: ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], properties: { observedAt: { type: "string", format: "date-time" }, store: { type: "object", additionalProperties: false, properties: { id: { type: "string" }, refusal: { type: "string" } } }, generation: { type: "string" }, search: { $ref: "#/$defs/Backlog" }, history: { $ref: "#/$defs/Backlog" }, stream: { type: "object", additionalProperties: false, required: ["entries", "bytes", "limitBytes"], properties: { entries: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, oldestAt: { type: "string", format: "date-time" }, newestAt: { type: "string", format: "date-time" } } }, memory: { type: "object", additionalProperties: false, required: ["usedBytes", "warnings"], properties: { usedBytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, warnings: { type: "array", items: { type: "string" } } } }, durability: { type: "object", additionalProperties: false, required: ["evictionPolicy", "appendOnly", "warnings"], properties: { evictionPolicy: { type: "string" }, appendOnly: { type: "boolean" }, fsync: { type: "string" }, replicas: { type: "object", additionalProperties: false, required: ["required", "known"], properties: { required: { type: "integer", minimum: 0 }, known: { type: "integer", minimum: 0 } } }, warnings: { type: "array", items: { type: "string" } } } }, clock: { type: "object", additionalProperties: false, required: ["offsetSeconds", "warnings"], properties: { offsetSeconds: { type: "number" }, warnings: { type: "array", items: { type: "string" } } } }, settings: { type: "object", additionalProperties: false, required: ["warnings"], properties: { warnings: { type: "array", items: { type: "string" } } } }, rebuild: { type: "object", additionalProperties: false, required: ["rebuildId", "state", "plans", "rejected"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejected: { type: "integer", minimum: 0 } } }, relay: { type: "object", additionalProperties: false, properties: { waiting: { type: "integer", minimum: 0 }, oldestAt: { type: "string", format: "date-time" }, oldestAgeSeconds: { type: "number", minimum: 0 } } }, broker: { type: "object", additionalProperties: false, required: ["observedAt", "queues", "deadLetters"], properties: { observedAt: { type: "string", format: "date-time" }, queues: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "messages"], properties: { name: { type: "string" }, messages: { type: "integer", minimum: 0 } } } }, deadLetters: { type: "integer", minimum: 0 } } }, deadLetters: { type: "object", additionalProperties: false, required: ["stored", "bytes", "redriving"], properties: { stored: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, redriving: { type: "integer", minimum: 0 } } }, pauses: { type: "array", items: { type: "object", additionalProperties: false, required: ["process", "part", "reason", "since", "seenAt"], properties: { process: { type: "string" }, part: { type: "string" }, reason: { type: "string" }, since: { type: "string", format: "date-time" }, seenAt: { type: "string", format: "date-time" } } } }, historyLost: { type: "object", additionalProperties: false, required: ["foundAt", "before"], properties: { foundAt: { type: "string", format: "date-time" }, before: { type: "string", format: "date-time" } } }, drift: { type: "object", additionalProperties: false, required: ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], properties: { observedAt: { type: "string", format: "date-time" }, buckets: { type: "integer", minimum: 0 }, plans: { type: "integer", minimum: 0 }, documents: { type: "integer", minimum: 0 }, behind: { type: "integer", minimum: 0 }, repairs: { type: "integer", minimum: 0 } } } } };
-var schema570 = { type: "string", enum: ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
+var schema568 = { type: "object", additionalProperties: false, required: ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], properties: { observedAt: { type: "string", format: "date-time" }, store: { type: "object", additionalProperties: false, properties: { id: { type: "string" }, refusal: { type: "string" } } }, generation: { type: "string" }, search: { $ref: "#/$defs/Backlog" }, history: { $ref: "#/$defs/Backlog" }, stream: { type: "object", additionalProperties: false, required: ["entries", "bytes", "limitBytes"], properties: { entries: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, oldestAt: { type: "string", format: "date-time" }, newestAt: { type: "string", format: "date-time" } } }, memory: { type: "object", additionalProperties: false, required: ["usedBytes", "warnings"], properties: { usedBytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, warnings: { type: "array", items: { type: "string" } } } }, durability: { type: "object", additionalProperties: false, required: ["evictionPolicy", "appendOnly", "warnings"], properties: { evictionPolicy: { type: "string" }, appendOnly: { type: "boolean" }, fsync: { type: "string" }, replicas: { type: "object", additionalProperties: false, required: ["required", "known"], properties: { required: { type: "integer", minimum: 0 }, known: { type: "integer", minimum: 0 } } }, warnings: { type: "array", items: { type: "string" } } } }, clock: { type: "object", additionalProperties: false, required: ["offsetSeconds", "warnings"], properties: { offsetSeconds: { type: "number" }, warnings: { type: "array", items: { type: "string" } } } }, settings: { type: "object", additionalProperties: false, required: ["warnings"], properties: { warnings: { type: "array", items: { type: "string" } } } }, rebuild: { type: "object", additionalProperties: false, required: ["rebuildId", "state", "plans", "rejected"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejected: { type: "integer", minimum: 0 } } }, relay: { type: "object", additionalProperties: false, properties: { waiting: { type: "integer", minimum: 0 }, oldestAt: { type: "string", format: "date-time" }, oldestAgeSeconds: { type: "number", minimum: 0 } } }, broker: { type: "object", additionalProperties: false, required: ["observedAt", "queues", "deadLetters"], properties: { observedAt: { type: "string", format: "date-time" }, queues: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "messages"], properties: { name: { type: "string" }, messages: { type: "integer", minimum: 0 } } } }, deadLetters: { type: "integer", minimum: 0 } } }, deadLetters: { type: "object", additionalProperties: false, required: ["stored", "bytes", "redriving"], properties: { stored: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, redriving: { type: "integer", minimum: 0 } } }, pauses: { type: "array", items: { type: "object", additionalProperties: false, required: ["process", "part", "reason", "since", "seenAt"], properties: { process: { type: "string" }, part: { type: "string" }, reason: { type: "string" }, since: { type: "string", format: "date-time" }, seenAt: { type: "string", format: "date-time" } } } }, historyLost: { type: "object", additionalProperties: false, required: ["foundAt", "before"], properties: { foundAt: { type: "string", format: "date-time" }, before: { type: "string", format: "date-time" } } }, drift: { type: "object", additionalProperties: false, required: ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], properties: { observedAt: { type: "string", format: "date-time" }, buckets: { type: "integer", minimum: 0 }, plans: { type: "integer", minimum: 0 }, documents: { type: "integer", minimum: 0 }, behind: { type: "integer", minimum: 0 }, repairs: { type: "integer", minimum: 0 } } } } };
+var schema572 = { type: "string", enum: ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
 var pattern155 = new RegExp("^[0-9]{1,16}$", "u");
 function validate1114(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -15958,7 +15958,7 @@ function validate1114(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema566.properties, key0)) {
+      if (!func3.call(schema568.properties, key0)) {
         const err12 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["observedAt", "store", "generation", "search", "history", "stream", "memory", "durability", "clock", "settings", "rebuild", "relay", "broker", "deadLetters", "pauses", "historyLost", "drift"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err12];
@@ -17006,7 +17006,7 @@ function validate1114(data, { instancePath = "", parentData, parentDataProperty,
             errors++;
           }
           if (!(data44 === "wanted" || data44 === "filling" || data44 === "auditing" || data44 === "swapping" || data44 === "abandoning" || data44 === "ended")) {
-            const err107 = { instancePath: instancePath + "/rebuild/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema570.enum }, message: "must be equal to one of the allowed values" };
+            const err107 = { instancePath: instancePath + "/rebuild/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema572.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err107];
             } else {
@@ -19736,7 +19736,7 @@ function validate1128(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1128.evaluated = { dynamicProps: true, dynamicItems: false };
 var checkPlanPage = validate1136;
-var schema473 = { type: "object", additionalProperties: false, required: ["objectId", "_org", "planType", "creationDate", "revision", "etag"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, planType: { type: "string" }, creationDate: { $ref: "#/$defs/CalendarDate" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, planName: { type: "string" }, issuer: { type: "string" }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, state: { type: "string" }, metalLevel: { type: "string" }, deductible: { $ref: "#/$defs/Amount" }, outOfPocketLimit: { $ref: "#/$defs/Amount" }, serviceCopay: { $ref: "#/$defs/Amount" }, coinsurance: { $ref: "#/$defs/Coinsurance" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, premium: { $ref: "#/$defs/Amount" }, yearWithoutCare: { $ref: "#/$defs/Amount" }, yearWithDiabetes: { $ref: "#/$defs/Amount" }, yearAtMost: { $ref: "#/$defs/Amount" }, plan: { $ref: "#/$defs/Plan" }, highlights: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "string" } } } } };
+var schema475 = { type: "object", additionalProperties: false, required: ["objectId", "_org", "planType", "creationDate", "revision", "etag"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, planType: { type: "string" }, creationDate: { $ref: "#/$defs/CalendarDate" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, planName: { type: "string" }, issuer: { type: "string" }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, state: { type: "string" }, metalLevel: { type: "string" }, deductible: { $ref: "#/$defs/Amount" }, outOfPocketLimit: { $ref: "#/$defs/Amount" }, serviceCopay: { $ref: "#/$defs/Amount" }, coinsurance: { $ref: "#/$defs/Coinsurance" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, premium: { $ref: "#/$defs/Amount" }, yearWithoutCare: { $ref: "#/$defs/Amount" }, yearWithDiabetes: { $ref: "#/$defs/Amount" }, yearAtMost: { $ref: "#/$defs/Amount" }, plan: { $ref: "#/$defs/Plan" }, highlights: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "string" } } } } };
 function validate209(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -19803,7 +19803,7 @@ function validate209(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema473.properties, key0)) {
+      if (!func3.call(schema475.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "_org", "planType", "creationDate", "revision", "etag", "planName", "issuer", "planYear", "state", "metalLevel", "deductible", "outOfPocketLimit", "serviceCopay", "coinsurance", "deductibleApplies", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost", "plan", "highlights"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -22075,7 +22075,7 @@ validate1141.evaluated = { props: { type: true, title: true, status: true, detai
 var checkQuote = validate1145;
 var schema330 = { type: "object", additionalProperties: false, required: ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], properties: { planYear: { type: "integer", format: "int32" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, state: { type: "string" }, needsZipCode: { type: "boolean" }, subsidy: { $ref: "#/$defs/Subsidy" }, people: { type: "array", items: { type: "object", additionalProperties: false, required: ["program", "isQuoted"], properties: { program: { $ref: "#/$defs/Program" }, isQuoted: { type: "boolean" } } } }, familyTier: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/QuoteItem" } }, total: { type: "integer", format: "int32" }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, leftOutTotal: { type: "integer", format: "int32" }, facets: { type: "object", additionalProperties: false, required: ["metalLevel", "planType", "issuer", "features"], properties: { metalLevel: { $ref: "#/$defs/FacetValues" }, planType: { $ref: "#/$defs/FacetValues" }, issuer: { $ref: "#/$defs/FacetValues" }, features: { $ref: "#/$defs/FacetValues" } } }, careYears: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "label", "care"], properties: { name: { type: "string" }, label: { type: "string" }, care: { type: "array", items: { $ref: "#/$defs/Care" } } } } }, defaultPrices: { type: "array", items: { type: "object", additionalProperties: false, required: ["service", "name", "price"], properties: { service: { type: "string" }, name: { type: "string" }, price: { $ref: "#/$defs/Dollars" } } } }, renewal: { $ref: "#/$defs/Renewal" }, previousPlans: { type: "array", items: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" } } } }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
 var schema289 = { type: "string", enum: ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
-var schema332 = { type: "object", additionalProperties: false, required: ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], properties: { status: { type: "string", enum: ["estimated", "income-too-low", "income-too-high", "other-program", "unknown-year", "unknown-state", "no-benchmark"] }, reason: { $ref: "#/$defs/NoBenchmarkReason" }, detail: { type: "string" }, credit: { $ref: "#/$defs/Dollars" }, benchmark: { $ref: "#/$defs/Dollars" }, benchmarkPlan: { type: "string" }, silverPlanCount: { type: "integer", format: "int32" }, issuerCount: { type: "integer", format: "int32" }, povertyLine: { $ref: "#/$defs/Dollars" }, povertyPercent: { type: "integer", format: "int32" }, applicablePercentage: { type: "number" }, yearlyContribution: { $ref: "#/$defs/Dollars" }, monthlyContribution: { $ref: "#/$defs/Dollars" }, silverVariant: { type: "string" }, silverVariantLabel: { type: "string" }, steps: { type: "array", items: { type: "object", additionalProperties: false, required: ["text", "source"], properties: { text: { type: "string" }, source: { type: "string" } } } } } };
+var schema332 = { type: "object", additionalProperties: false, required: ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], properties: { status: { type: "string", enum: ["estimated", "income-too-low", "income-too-high", "other-program", "unknown-year", "unknown-state", "no-benchmark", "not-eligible"] }, reason: { $ref: "#/$defs/NoBenchmarkReason" }, detail: { type: "string" }, credit: { $ref: "#/$defs/Dollars" }, benchmark: { $ref: "#/$defs/Dollars" }, benchmarkPlan: { type: "string" }, silverPlanCount: { type: "integer", format: "int32" }, issuerCount: { type: "integer", format: "int32" }, povertyLine: { $ref: "#/$defs/Dollars" }, povertyPercent: { type: "integer", format: "int32" }, incomeLimit: { $ref: "#/$defs/Dollars" }, applicablePercentage: { type: "number" }, yearlyContribution: { $ref: "#/$defs/Dollars" }, monthlyContribution: { $ref: "#/$defs/Dollars" }, silverVariant: { type: "string" }, silverVariantLabel: { type: "string" }, steps: { type: "array", items: { type: "object", additionalProperties: false, required: ["text", "source"], properties: { text: { type: "string" }, source: { type: "string" } } } } } };
 function validate169(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -22134,7 +22134,7 @@ function validate169(data, { instancePath = "", parentData, parentDataProperty, 
     }
     for (const key0 of Object.keys(data)) {
       if (!func3.call(schema332.properties, key0)) {
-        const err5 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["status", "reason", "detail", "credit", "benchmark", "benchmarkPlan", "silverPlanCount", "issuerCount", "povertyLine", "povertyPercent", "applicablePercentage", "yearlyContribution", "monthlyContribution", "silverVariant", "silverVariantLabel", "steps"] }, message: "must NOT have additional properties" };
+        const err5 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["status", "reason", "detail", "credit", "benchmark", "benchmarkPlan", "silverPlanCount", "issuerCount", "povertyLine", "povertyPercent", "incomeLimit", "applicablePercentage", "yearlyContribution", "monthlyContribution", "silverVariant", "silverVariantLabel", "steps"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -22154,7 +22154,7 @@ function validate169(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
-      if (!(data0 === "estimated" || data0 === "income-too-low" || data0 === "income-too-high" || data0 === "other-program" || data0 === "unknown-year" || data0 === "unknown-state" || data0 === "no-benchmark")) {
+      if (!(data0 === "estimated" || data0 === "income-too-low" || data0 === "income-too-high" || data0 === "other-program" || data0 === "unknown-year" || data0 === "unknown-state" || data0 === "no-benchmark" || data0 === "not-eligible")) {
         const err7 = { instancePath: instancePath + "/status", schemaPath: "#/properties/status/enum", keyword: "enum", params: { allowedValues: schema332.properties.status.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
@@ -22342,32 +22342,32 @@ function validate169(data, { instancePath = "", parentData, parentDataProperty, 
         }
       }
     }
-    if (data.applicablePercentage !== undefined && func3.call(data, "applicablePercentage")) {
-      let data10 = data.applicablePercentage;
-      if (!(typeof data10 == "number" && isFinite(data10))) {
-        const err24 = { instancePath: instancePath + "/applicablePercentage", schemaPath: "#/properties/applicablePercentage/type", keyword: "type", params: { type: "number" }, message: "must be number" };
-        if (vErrors === null) {
-          vErrors = [err24];
-        } else {
-          vErrors.push(err24);
-        }
-        errors++;
-      }
-    }
-    if (data.yearlyContribution !== undefined && func3.call(data, "yearlyContribution")) {
-      let data11 = data.yearlyContribution;
-      if (typeof data11 == "number" && isFinite(data11)) {
-        if (data11 < 0 || isNaN(data11)) {
-          const err25 = { instancePath: instancePath + "/yearlyContribution", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+    if (data.incomeLimit !== undefined && func3.call(data, "incomeLimit")) {
+      let data10 = data.incomeLimit;
+      if (typeof data10 == "number" && isFinite(data10)) {
+        if (data10 < 0 || isNaN(data10)) {
+          const err24 = { instancePath: instancePath + "/incomeLimit", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
           if (vErrors === null) {
-            vErrors = [err25];
+            vErrors = [err24];
           } else {
-            vErrors.push(err25);
+            vErrors.push(err24);
           }
           errors++;
         }
       } else {
-        const err26 = { instancePath: instancePath + "/yearlyContribution", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        const err25 = { instancePath: instancePath + "/incomeLimit", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err25];
+        } else {
+          vErrors.push(err25);
+        }
+        errors++;
+      }
+    }
+    if (data.applicablePercentage !== undefined && func3.call(data, "applicablePercentage")) {
+      let data11 = data.applicablePercentage;
+      if (!(typeof data11 == "number" && isFinite(data11))) {
+        const err26 = { instancePath: instancePath + "/applicablePercentage", schemaPath: "#/properties/applicablePercentage/type", keyword: "type", params: { type: "number" }, message: "must be number" };
         if (vErrors === null) {
           vErrors = [err26];
         } else {
@@ -22376,11 +22376,11 @@ function validate169(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.monthlyContribution !== undefined && func3.call(data, "monthlyContribution")) {
-      let data12 = data.monthlyContribution;
+    if (data.yearlyContribution !== undefined && func3.call(data, "yearlyContribution")) {
+      let data12 = data.yearlyContribution;
       if (typeof data12 == "number" && isFinite(data12)) {
         if (data12 < 0 || isNaN(data12)) {
-          const err27 = { instancePath: instancePath + "/monthlyContribution", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          const err27 = { instancePath: instancePath + "/yearlyContribution", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
           if (vErrors === null) {
             vErrors = [err27];
           } else {
@@ -22389,7 +22389,7 @@ function validate169(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
       } else {
-        const err28 = { instancePath: instancePath + "/monthlyContribution", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        const err28 = { instancePath: instancePath + "/yearlyContribution", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
         if (vErrors === null) {
           vErrors = [err28];
         } else {
@@ -22398,20 +22398,20 @@ function validate169(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.silverVariant !== undefined && func3.call(data, "silverVariant")) {
-      if (typeof data.silverVariant !== "string") {
-        const err29 = { instancePath: instancePath + "/silverVariant", schemaPath: "#/properties/silverVariant/type", keyword: "type", params: { type: "string" }, message: "must be string" };
-        if (vErrors === null) {
-          vErrors = [err29];
-        } else {
-          vErrors.push(err29);
+    if (data.monthlyContribution !== undefined && func3.call(data, "monthlyContribution")) {
+      let data13 = data.monthlyContribution;
+      if (typeof data13 == "number" && isFinite(data13)) {
+        if (data13 < 0 || isNaN(data13)) {
+          const err29 = { instancePath: instancePath + "/monthlyContribution", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err29];
+          } else {
+            vErrors.push(err29);
+          }
+          errors++;
         }
-        errors++;
-      }
-    }
-    if (data.silverVariantLabel !== undefined && func3.call(data, "silverVariantLabel")) {
-      if (typeof data.silverVariantLabel !== "string") {
-        const err30 = { instancePath: instancePath + "/silverVariantLabel", schemaPath: "#/properties/silverVariantLabel/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+      } else {
+        const err30 = { instancePath: instancePath + "/monthlyContribution", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
         if (vErrors === null) {
           vErrors = [err30];
         } else {
@@ -22420,56 +22420,56 @@ function validate169(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
+    if (data.silverVariant !== undefined && func3.call(data, "silverVariant")) {
+      if (typeof data.silverVariant !== "string") {
+        const err31 = { instancePath: instancePath + "/silverVariant", schemaPath: "#/properties/silverVariant/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err31];
+        } else {
+          vErrors.push(err31);
+        }
+        errors++;
+      }
+    }
+    if (data.silverVariantLabel !== undefined && func3.call(data, "silverVariantLabel")) {
+      if (typeof data.silverVariantLabel !== "string") {
+        const err32 = { instancePath: instancePath + "/silverVariantLabel", schemaPath: "#/properties/silverVariantLabel/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err32];
+        } else {
+          vErrors.push(err32);
+        }
+        errors++;
+      }
+    }
     if (data.steps !== undefined && func3.call(data, "steps")) {
-      let data15 = data.steps;
-      if (Array.isArray(data15)) {
-        const len0 = data15.length;
+      let data16 = data.steps;
+      if (Array.isArray(data16)) {
+        const len0 = data16.length;
         for (let i0 = 0;i0 < len0; i0++) {
-          let data16 = data15[i0];
-          if (data16 && typeof data16 == "object" && !Array.isArray(data16)) {
-            if (data16.text === undefined || !func3.call(data16, "text")) {
-              const err31 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/required", keyword: "required", params: { missingProperty: "text" }, message: "must have required property '" + "text" + "'" };
+          let data17 = data16[i0];
+          if (data17 && typeof data17 == "object" && !Array.isArray(data17)) {
+            if (data17.text === undefined || !func3.call(data17, "text")) {
+              const err33 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/required", keyword: "required", params: { missingProperty: "text" }, message: "must have required property '" + "text" + "'" };
               if (vErrors === null) {
-                vErrors = [err31];
+                vErrors = [err33];
               } else {
-                vErrors.push(err31);
+                vErrors.push(err33);
               }
               errors++;
             }
-            if (data16.source === undefined || !func3.call(data16, "source")) {
-              const err32 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/required", keyword: "required", params: { missingProperty: "source" }, message: "must have required property '" + "source" + "'" };
+            if (data17.source === undefined || !func3.call(data17, "source")) {
+              const err34 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/required", keyword: "required", params: { missingProperty: "source" }, message: "must have required property '" + "source" + "'" };
               if (vErrors === null) {
-                vErrors = [err32];
+                vErrors = [err34];
               } else {
-                vErrors.push(err32);
+                vErrors.push(err34);
               }
               errors++;
             }
-            for (const key1 of Object.keys(data16)) {
+            for (const key1 of Object.keys(data17)) {
               if (!(key1 === "text" || key1 === "source")) {
-                const err33 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["text", "source"] }, message: "must NOT have additional properties" };
-                if (vErrors === null) {
-                  vErrors = [err33];
-                } else {
-                  vErrors.push(err33);
-                }
-                errors++;
-              }
-            }
-            if (data16.text !== undefined && func3.call(data16, "text")) {
-              if (typeof data16.text !== "string") {
-                const err34 = { instancePath: instancePath + "/steps/" + i0 + "/text", schemaPath: "#/properties/steps/items/properties/text/type", keyword: "type", params: { type: "string" }, message: "must be string" };
-                if (vErrors === null) {
-                  vErrors = [err34];
-                } else {
-                  vErrors.push(err34);
-                }
-                errors++;
-              }
-            }
-            if (data16.source !== undefined && func3.call(data16, "source")) {
-              if (typeof data16.source !== "string") {
-                const err35 = { instancePath: instancePath + "/steps/" + i0 + "/source", schemaPath: "#/properties/steps/items/properties/source/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                const err35 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["text", "source"] }, message: "must NOT have additional properties" };
                 if (vErrors === null) {
                   vErrors = [err35];
                 } else {
@@ -22478,32 +22478,54 @@ function validate169(data, { instancePath = "", parentData, parentDataProperty, 
                 errors++;
               }
             }
+            if (data17.text !== undefined && func3.call(data17, "text")) {
+              if (typeof data17.text !== "string") {
+                const err36 = { instancePath: instancePath + "/steps/" + i0 + "/text", schemaPath: "#/properties/steps/items/properties/text/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err36];
+                } else {
+                  vErrors.push(err36);
+                }
+                errors++;
+              }
+            }
+            if (data17.source !== undefined && func3.call(data17, "source")) {
+              if (typeof data17.source !== "string") {
+                const err37 = { instancePath: instancePath + "/steps/" + i0 + "/source", schemaPath: "#/properties/steps/items/properties/source/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err37];
+                } else {
+                  vErrors.push(err37);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err36 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            const err38 = { instancePath: instancePath + "/steps/" + i0, schemaPath: "#/properties/steps/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
             if (vErrors === null) {
-              vErrors = [err36];
+              vErrors = [err38];
             } else {
-              vErrors.push(err36);
+              vErrors.push(err38);
             }
             errors++;
           }
         }
       } else {
-        const err37 = { instancePath: instancePath + "/steps", schemaPath: "#/properties/steps/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err39 = { instancePath: instancePath + "/steps", schemaPath: "#/properties/steps/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err37];
+          vErrors = [err39];
         } else {
-          vErrors.push(err37);
+          vErrors.push(err39);
         }
         errors++;
       }
     }
   } else {
-    const err38 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err40 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err38];
+      vErrors = [err40];
     } else {
-      vErrors.push(err38);
+      vErrors.push(err40);
     }
     errors++;
   }
@@ -22511,7 +22533,7 @@ function validate169(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate169.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema340 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "credit", "netPremium", "isStandardized", "hasAdultDental"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, variant: { type: "string" }, variantLabel: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, careCost: { $ref: "#/$defs/Dollars" }, careCostParts: { type: "object", additionalProperties: false, required: ["deductible", "copay", "coinsurance", "notCovered"], properties: { deductible: { $ref: "#/$defs/Dollars" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { $ref: "#/$defs/Dollars" }, notCovered: { $ref: "#/$defs/Dollars" } } }, yearlyCost: { $ref: "#/$defs/Dollars" }, worstCase: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, deductiblePerPerson: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, drugDeductiblePerPerson: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, outOfPocketLimitPerPerson: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, needsReferral: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, services: { type: "array", items: { type: "object", additionalProperties: false, required: ["service"], properties: { service: { type: "string" }, covered: { type: "boolean" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { type: "number" }, per: { $ref: "#/$defs/Per" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, text: { type: "string" }, limit: { type: "object", additionalProperties: false, required: ["quantity", "unit", "period"], properties: { quantity: { type: "number" }, unit: { type: "string" }, period: { type: "string" } } }, freeVisits: { type: "integer", format: "int32" }, copayVisits: { type: "integer", format: "int32" }, maxCopayDays: { type: "integer", format: "int32" }, maxCoinsurance: { $ref: "#/$defs/Dollars" }, isExcludedFromOutOfPocketLimit: { type: "boolean" } } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
+var schema341 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "credit", "netPremium", "isStandardized", "hasAdultDental"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, variant: { type: "string" }, variantLabel: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, careCost: { $ref: "#/$defs/Dollars" }, careCostParts: { type: "object", additionalProperties: false, required: ["deductible", "copay", "coinsurance", "notCovered"], properties: { deductible: { $ref: "#/$defs/Dollars" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { $ref: "#/$defs/Dollars" }, notCovered: { $ref: "#/$defs/Dollars" } } }, yearlyCost: { $ref: "#/$defs/Dollars" }, worstCase: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, deductiblePerPerson: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, drugDeductiblePerPerson: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, outOfPocketLimitPerPerson: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, needsReferral: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, services: { type: "array", items: { type: "object", additionalProperties: false, required: ["service"], properties: { service: { type: "string" }, covered: { type: "boolean" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { type: "number" }, per: { $ref: "#/$defs/Per" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, text: { type: "string" }, limit: { type: "object", additionalProperties: false, required: ["quantity", "unit", "period"], properties: { quantity: { type: "number" }, unit: { type: "string" }, period: { type: "string" } } }, freeVisits: { type: "integer", format: "int32" }, copayVisits: { type: "integer", format: "int32" }, maxCopayDays: { type: "integer", format: "int32" }, maxCoinsurance: { $ref: "#/$defs/Dollars" }, isExcludedFromOutOfPocketLimit: { type: "boolean" } } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
 function validate171(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -22587,7 +22609,7 @@ function validate171(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema340.properties, key0)) {
+      if (!func3.call(schema341.properties, key0)) {
         const err7 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "planName", "issuer", "metalLevel", "planType", "variant", "variantLabel", "premium", "credit", "netPremium", "careCost", "careCostParts", "yearlyCost", "worstCase", "deductible", "deductiblePerPerson", "drugDeductible", "drugDeductiblePerPerson", "outOfPocketLimit", "outOfPocketLimitPerPerson", "isHsaEligible", "isStandardized", "needsReferral", "hasChildDental", "hasAdultDental", "documents", "services", "notes"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err7];
@@ -23261,7 +23283,7 @@ function validate171(data, { instancePath = "", parentData, parentDataProperty, 
               errors++;
             }
             for (const key4 of Object.keys(data32)) {
-              if (!func3.call(schema340.properties.services.items.properties, key4)) {
+              if (!func3.call(schema341.properties.services.items.properties, key4)) {
                 const err69 = { instancePath: instancePath + "/services/" + i0, schemaPath: "#/properties/services/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key4, allowed: ["service", "covered", "copay", "coinsurance", "per", "deductibleApplies", "text", "limit", "freeVisits", "copayVisits", "maxCopayDays", "maxCoinsurance", "isExcludedFromOutOfPocketLimit"] }, message: "must NOT have additional properties" };
                 if (vErrors === null) {
                   vErrors = [err69];
@@ -23848,7 +23870,7 @@ function validate146(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate146.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema368 = { type: "object", additionalProperties: false, required: ["status", "detail", "previous", "notes"], properties: { status: { type: "string", enum: ["same-plan", "other-plan", "other-insurer", "unknown-premium", "ended", "not-stored", "not-offered", "needs-zip-code", "ambiguous"] }, detail: { type: "string" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, previous: { type: "object", additionalProperties: false, required: ["planYear", "objectId"], properties: { planYear: { type: "integer", format: "int32" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, subsidy: { $ref: "#/$defs/Subsidy" } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
+var schema369 = { type: "object", additionalProperties: false, required: ["status", "detail", "previous", "notes"], properties: { status: { type: "string", enum: ["same-plan", "other-plan", "other-insurer", "unknown-premium", "ended", "not-stored", "not-offered", "needs-zip-code", "ambiguous"] }, detail: { type: "string" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, previous: { type: "object", additionalProperties: false, required: ["planYear", "objectId"], properties: { planYear: { type: "integer", format: "int32" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, subsidy: { $ref: "#/$defs/Subsidy" } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
 function validate174(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -23897,7 +23919,7 @@ function validate174(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema368.properties, key0)) {
+      if (!func3.call(schema369.properties, key0)) {
         const err4 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["status", "detail", "objectId", "planName", "issuer", "premium", "credit", "netPremium", "previous", "notes"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err4];
@@ -23919,7 +23941,7 @@ function validate174(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "same-plan" || data0 === "other-plan" || data0 === "other-insurer" || data0 === "unknown-premium" || data0 === "ended" || data0 === "not-stored" || data0 === "not-offered" || data0 === "needs-zip-code" || data0 === "ambiguous")) {
-        const err6 = { instancePath: instancePath + "/status", schemaPath: "#/properties/status/enum", keyword: "enum", params: { allowedValues: schema368.properties.status.enum }, message: "must be equal to one of the allowed values" };
+        const err6 = { instancePath: instancePath + "/status", schemaPath: "#/properties/status/enum", keyword: "enum", params: { allowedValues: schema369.properties.status.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err6];
         } else {
@@ -25901,7 +25923,7 @@ function validate1145(data, { instancePath = "", parentData, parentDataProperty,
 validate1145.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkQuoteRequest = validate1152;
 var schema284 = { type: "object", additionalProperties: false, required: ["people"], properties: { planYear: { type: "integer", minimum: 1900, maximum: 2999 }, effectiveDate: { $ref: "#/$defs/Day" }, county: { $ref: "#/$defs/County" }, zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, org: { $ref: "#/$defs/Org" }, income: { type: "number", minimum: 0, maximum: 1e8 }, householdSize: { type: "integer", minimum: 1, maximum: 50 }, people: { type: "array", minItems: 1, maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/QuotePerson" } } }, benchmark: { $ref: "#/$defs/MonthlyPrice" }, credit: { $ref: "#/$defs/MonthlyPrice" }, currentPlan: { $ref: "#/$defs/ObjectId" }, previousIncome: { type: "number", minimum: 0, maximum: 1e8 }, hasCatastrophicExemption: { type: "boolean" }, coverage: { type: "string", enum: ["medical", "dental"] }, market: { type: "string", enum: ["individual", "small-group"] }, exchange: { type: "string", enum: ["on", "off", "any"] }, filter: { $ref: "#/$defs/QuoteFilter" }, services: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ServiceCode" } } }, sort: { type: "string", enum: ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit"] }, offset: { type: "integer", minimum: 0, maximum: 1e5 }, limit: { type: "integer", minimum: 0, maximum: 200 }, include: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "string", enum: ["facets", "careYears", "previousPlans"] } } } } };
-var schema288 = { type: "object", additionalProperties: false, required: ["age"], properties: { age: { type: "integer", minimum: 0, maximum: 120 }, usesTobacco: { type: "boolean" }, isTribalMember: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] }, program: { $ref: "#/$defs/Program" }, careYear: { $ref: "#/$defs/CareYearName" }, care: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { $ref: "#/$defs/Care" } } } } };
+var schema288 = { type: "object", additionalProperties: false, required: ["age"], properties: { age: { type: "integer", minimum: 0, maximum: 120 }, needsCoverage: { type: "boolean" }, isCreditEligible: { type: "boolean" }, isPregnant: { type: "boolean" }, usesTobacco: { type: "boolean" }, isTribalMember: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] }, program: { $ref: "#/$defs/Program" }, careYear: { $ref: "#/$defs/CareYearName" }, care: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { $ref: "#/$defs/Care" } } } } };
 var schema290 = { type: "string", enum: ["low", "medium", "high", "diabetes", "birth"] };
 function validate145(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -25924,8 +25946,8 @@ function validate145(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!(key0 === "age" || key0 === "usesTobacco" || key0 === "isTribalMember" || key0 === "relationship" || key0 === "program" || key0 === "careYear" || key0 === "care")) {
-        const err1 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["age", "usesTobacco", "isTribalMember", "relationship", "program", "careYear", "care"] }, message: "must NOT have additional properties" };
+      if (!func3.call(schema288.properties, key0)) {
+        const err1 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["age", "needsCoverage", "isCreditEligible", "isPregnant", "usesTobacco", "isTribalMember", "relationship", "program", "careYear", "care"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err1];
         } else {
@@ -25966,9 +25988,9 @@ function validate145(data, { instancePath = "", parentData, parentDataProperty, 
         }
       }
     }
-    if (data.usesTobacco !== undefined && func3.call(data, "usesTobacco")) {
-      if (typeof data.usesTobacco !== "boolean") {
-        const err5 = { instancePath: instancePath + "/usesTobacco", schemaPath: "#/properties/usesTobacco/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+    if (data.needsCoverage !== undefined && func3.call(data, "needsCoverage")) {
+      if (typeof data.needsCoverage !== "boolean") {
+        const err5 = { instancePath: instancePath + "/needsCoverage", schemaPath: "#/properties/needsCoverage/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -25977,9 +25999,9 @@ function validate145(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.isTribalMember !== undefined && func3.call(data, "isTribalMember")) {
-      if (typeof data.isTribalMember !== "boolean") {
-        const err6 = { instancePath: instancePath + "/isTribalMember", schemaPath: "#/properties/isTribalMember/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+    if (data.isCreditEligible !== undefined && func3.call(data, "isCreditEligible")) {
+      if (typeof data.isCreditEligible !== "boolean") {
+        const err6 = { instancePath: instancePath + "/isCreditEligible", schemaPath: "#/properties/isCreditEligible/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
         if (vErrors === null) {
           vErrors = [err6];
         } else {
@@ -25988,10 +26010,9 @@ function validate145(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.relationship !== undefined && func3.call(data, "relationship")) {
-      let data3 = data.relationship;
-      if (typeof data3 !== "string") {
-        const err7 = { instancePath: instancePath + "/relationship", schemaPath: "#/properties/relationship/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+    if (data.isPregnant !== undefined && func3.call(data, "isPregnant")) {
+      if (typeof data.isPregnant !== "boolean") {
+        const err7 = { instancePath: instancePath + "/isPregnant", schemaPath: "#/properties/isPregnant/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -25999,8 +26020,10 @@ function validate145(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
-      if (!(data3 === "self" || data3 === "spouse" || data3 === "dependent")) {
-        const err8 = { instancePath: instancePath + "/relationship", schemaPath: "#/properties/relationship/enum", keyword: "enum", params: { allowedValues: schema288.properties.relationship.enum }, message: "must be equal to one of the allowed values" };
+    }
+    if (data.usesTobacco !== undefined && func3.call(data, "usesTobacco")) {
+      if (typeof data.usesTobacco !== "boolean") {
+        const err8 = { instancePath: instancePath + "/usesTobacco", schemaPath: "#/properties/usesTobacco/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
         if (vErrors === null) {
           vErrors = [err8];
         } else {
@@ -26009,10 +26032,9 @@ function validate145(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.program !== undefined && func3.call(data, "program")) {
-      let data4 = data.program;
-      if (typeof data4 !== "string") {
-        const err9 = { instancePath: instancePath + "/program", schemaPath: "#/$defs/Program/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+    if (data.isTribalMember !== undefined && func3.call(data, "isTribalMember")) {
+      if (typeof data.isTribalMember !== "boolean") {
+        const err9 = { instancePath: instancePath + "/isTribalMember", schemaPath: "#/properties/isTribalMember/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
         if (vErrors === null) {
           vErrors = [err9];
         } else {
@@ -26020,8 +26042,11 @@ function validate145(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
-      if (!(data4 === "none" || data4 === "medicaid" || data4 === "medicaid-or-chip" || data4 === "medicare" || data4 === "state-program")) {
-        const err10 = { instancePath: instancePath + "/program", schemaPath: "#/$defs/Program/enum", keyword: "enum", params: { allowedValues: schema289.enum }, message: "must be equal to one of the allowed values" };
+    }
+    if (data.relationship !== undefined && func3.call(data, "relationship")) {
+      let data6 = data.relationship;
+      if (typeof data6 !== "string") {
+        const err10 = { instancePath: instancePath + "/relationship", schemaPath: "#/properties/relationship/type", keyword: "type", params: { type: "string" }, message: "must be string" };
         if (vErrors === null) {
           vErrors = [err10];
         } else {
@@ -26029,11 +26054,8 @@ function validate145(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
-    }
-    if (data.careYear !== undefined && func3.call(data, "careYear")) {
-      let data5 = data.careYear;
-      if (typeof data5 !== "string") {
-        const err11 = { instancePath: instancePath + "/careYear", schemaPath: "#/$defs/CareYearName/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+      if (!(data6 === "self" || data6 === "spouse" || data6 === "dependent")) {
+        const err11 = { instancePath: instancePath + "/relationship", schemaPath: "#/properties/relationship/enum", keyword: "enum", params: { allowedValues: schema288.properties.relationship.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -26041,8 +26063,11 @@ function validate145(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
-      if (!(data5 === "low" || data5 === "medium" || data5 === "high" || data5 === "diabetes" || data5 === "birth")) {
-        const err12 = { instancePath: instancePath + "/careYear", schemaPath: "#/$defs/CareYearName/enum", keyword: "enum", params: { allowedValues: schema290.enum }, message: "must be equal to one of the allowed values" };
+    }
+    if (data.program !== undefined && func3.call(data, "program")) {
+      let data7 = data.program;
+      if (typeof data7 !== "string") {
+        const err12 = { instancePath: instancePath + "/program", schemaPath: "#/$defs/Program/type", keyword: "type", params: { type: "string" }, message: "must be string" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -26050,48 +26075,20 @@ function validate145(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
-    }
-    if (data.care !== undefined && func3.call(data, "care")) {
-      let data6 = data.care;
-      const _errs18 = errors;
-      let valid3 = true;
-      const _errs19 = errors;
-      if (Array.isArray(data6)) {
-        if (data6.length < 101) {
-          const err13 = {};
-          if (vErrors === null) {
-            vErrors = [err13];
-          } else {
-            vErrors.push(err13);
-          }
-          errors++;
-        }
-      }
-      var _valid0 = _errs19 === errors;
-      errors = _errs18;
-      if (vErrors !== null) {
-        if (_errs18) {
-          vErrors.length = _errs18;
+      if (!(data7 === "none" || data7 === "medicaid" || data7 === "medicaid-or-chip" || data7 === "medicare" || data7 === "state-program")) {
+        const err13 = { instancePath: instancePath + "/program", schemaPath: "#/$defs/Program/enum", keyword: "enum", params: { allowedValues: schema289.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err13];
         } else {
-          vErrors = null;
+          vErrors.push(err13);
         }
+        errors++;
       }
-      if (!_valid0) {
-        const _errs20 = errors;
-        if (Array.isArray(data6)) {
-          const len0 = data6.length;
-          for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate146(data6[i0], { instancePath: instancePath + "/care/" + i0, parentData: data6, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate146.errors : append(vErrors, validate146.errors);
-              errors = vErrors.length;
-            }
-          }
-        }
-        var _valid0 = _errs20 === errors;
-        valid3 = _valid0;
-      }
-      if (!valid3) {
-        const err14 = { instancePath: instancePath + "/care", schemaPath: "#/properties/care/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+    }
+    if (data.careYear !== undefined && func3.call(data, "careYear")) {
+      let data8 = data.careYear;
+      if (typeof data8 !== "string") {
+        const err14 = { instancePath: instancePath + "/careYear", schemaPath: "#/$defs/CareYearName/type", keyword: "type", params: { type: "string" }, message: "must be string" };
         if (vErrors === null) {
           vErrors = [err14];
         } else {
@@ -26099,32 +26096,90 @@ function validate145(data, { instancePath = "", parentData, parentDataProperty, 
         }
         errors++;
       }
-      if (Array.isArray(data6)) {
-        if (data6.length > 100) {
-          const err15 = { instancePath: instancePath + "/care", schemaPath: "#/properties/care/maxItems", keyword: "maxItems", params: { limit: 100 }, message: "must NOT have more than 100 items" };
+      if (!(data8 === "low" || data8 === "medium" || data8 === "high" || data8 === "diabetes" || data8 === "birth")) {
+        const err15 = { instancePath: instancePath + "/careYear", schemaPath: "#/$defs/CareYearName/enum", keyword: "enum", params: { allowedValues: schema290.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err15];
+        } else {
+          vErrors.push(err15);
+        }
+        errors++;
+      }
+    }
+    if (data.care !== undefined && func3.call(data, "care")) {
+      let data9 = data.care;
+      const _errs24 = errors;
+      let valid3 = true;
+      const _errs25 = errors;
+      if (Array.isArray(data9)) {
+        if (data9.length < 101) {
+          const err16 = {};
           if (vErrors === null) {
-            vErrors = [err15];
+            vErrors = [err16];
           } else {
-            vErrors.push(err15);
+            vErrors.push(err16);
+          }
+          errors++;
+        }
+      }
+      var _valid0 = _errs25 === errors;
+      errors = _errs24;
+      if (vErrors !== null) {
+        if (_errs24) {
+          vErrors.length = _errs24;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs26 = errors;
+        if (Array.isArray(data9)) {
+          const len0 = data9.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            if (!validate146(data9[i0], { instancePath: instancePath + "/care/" + i0, parentData: data9, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate146.errors : append(vErrors, validate146.errors);
+              errors = vErrors.length;
+            }
+          }
+        }
+        var _valid0 = _errs26 === errors;
+        valid3 = _valid0;
+      }
+      if (!valid3) {
+        const err17 = { instancePath: instancePath + "/care", schemaPath: "#/properties/care/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err17];
+        } else {
+          vErrors.push(err17);
+        }
+        errors++;
+      }
+      if (Array.isArray(data9)) {
+        if (data9.length > 100) {
+          const err18 = { instancePath: instancePath + "/care", schemaPath: "#/properties/care/maxItems", keyword: "maxItems", params: { limit: 100 }, message: "must NOT have more than 100 items" };
+          if (vErrors === null) {
+            vErrors = [err18];
+          } else {
+            vErrors.push(err18);
           }
           errors++;
         }
       } else {
-        const err16 = { instancePath: instancePath + "/care", schemaPath: "#/properties/care/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err19 = { instancePath: instancePath + "/care", schemaPath: "#/properties/care/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err16];
+          vErrors = [err19];
         } else {
-          vErrors.push(err16);
+          vErrors.push(err19);
         }
         errors++;
       }
     }
   } else {
-    const err17 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err20 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err17];
+      vErrors = [err20];
     } else {
-      vErrors.push(err17);
+      vErrors.push(err20);
     }
     errors++;
   }
@@ -26983,7 +27038,7 @@ function validate1152(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1152.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkRebuild = validate1157;
-var schema579 = { type: "object", additionalProperties: false, required: ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, generation: { type: "string" }, mapping: { type: "string" }, startedBy: { $ref: "#/$defs/Actor" }, requestedAt: { type: "string", format: "date-time" }, beganAt: { type: "string", format: "date-time" }, endedAt: { type: "string", format: "date-time" }, outcome: { type: "string", enum: ["finished", "failed", "abandoned"] }, reason: { type: "string" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejections: { type: "object", additionalProperties: false, required: ["count", "isComplete", "items"], properties: { count: { type: "integer", minimum: 0 }, isComplete: { type: "boolean" }, items: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "revision", "reason"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, reason: { type: "string" } } } } } } } } };
+var schema581 = { type: "object", additionalProperties: false, required: ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, generation: { type: "string" }, mapping: { type: "string" }, startedBy: { $ref: "#/$defs/Actor" }, requestedAt: { type: "string", format: "date-time" }, beganAt: { type: "string", format: "date-time" }, endedAt: { type: "string", format: "date-time" }, outcome: { type: "string", enum: ["finished", "failed", "abandoned"] }, reason: { type: "string" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejections: { type: "object", additionalProperties: false, required: ["count", "isComplete", "items"], properties: { count: { type: "integer", minimum: 0 }, isComplete: { type: "boolean" }, items: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "revision", "reason"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, reason: { type: "string" } } } } } } } } };
 function validate1158(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -27059,7 +27114,7 @@ function validate1158(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema579.properties, key0)) {
+      if (!func3.call(schema581.properties, key0)) {
         const err7 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["rebuildId", "state", "generation", "mapping", "startedBy", "requestedAt", "beganAt", "endedAt", "outcome", "reason", "plans", "rejections"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err7];
@@ -27103,7 +27158,7 @@ function validate1158(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "wanted" || data1 === "filling" || data1 === "auditing" || data1 === "swapping" || data1 === "abandoning" || data1 === "ended")) {
-        const err11 = { instancePath: instancePath + "/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema570.enum }, message: "must be equal to one of the allowed values" };
+        const err11 = { instancePath: instancePath + "/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema572.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -27223,7 +27278,7 @@ function validate1158(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data8 === "finished" || data8 === "failed" || data8 === "abandoned")) {
-        const err22 = { instancePath: instancePath + "/outcome", schemaPath: "#/properties/outcome/enum", keyword: "enum", params: { allowedValues: schema579.properties.outcome.enum }, message: "must be equal to one of the allowed values" };
+        const err22 = { instancePath: instancePath + "/outcome", schemaPath: "#/properties/outcome/enum", keyword: "enum", params: { allowedValues: schema581.properties.outcome.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err22];
         } else {
@@ -27781,7 +27836,7 @@ function validate1055(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1055.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkRevision = validate1162;
-var schema528 = { type: "string", enum: ["create", "replace", "patch", "delete", "repair"] };
+var schema530 = { type: "string", enum: ["create", "replace", "patch", "delete", "repair"] };
 function validate1163(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -27902,7 +27957,7 @@ function validate1163(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        const err11 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema528.enum }, message: "must be equal to one of the allowed values" };
+        const err11 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema530.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -28247,7 +28302,7 @@ function validate230(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        const err10 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema528.enum }, message: "must be equal to one of the allowed values" };
+        const err10 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema530.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err10];
         } else {
@@ -28501,9 +28556,9 @@ function validate1167(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1167.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkSearchRequest = validate1171;
-var schema642 = { type: "object", additionalProperties: false, properties: { query: { $ref: "#/$defs/SearchQuery" }, size: { type: "integer", minimum: 0, maximum: 100 }, sort: { $ref: "#/$defs/SearchSort" }, aggs: { $ref: "#/$defs/SearchAggregations" }, highlight: { $ref: "#/$defs/SearchHighlight" }, _source: { $ref: "#/$defs/SearchSource" }, track_total_hits: { anyOf: [{ title: "a boolean", type: "boolean" }, { title: "an integer from 1 to 100000", type: "integer", minimum: 1, maximum: 1e5 }] }, paged: { type: "boolean" }, cursor: { type: "string", minLength: 1, maxLength: 32768 } } };
-var schema643 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { match: { $ref: "#/$defs/MatchClause" }, match_phrase: { $ref: "#/$defs/MatchPhraseClause" }, multi_match: { $ref: "#/$defs/MultiMatchClause" }, term: { $ref: "#/$defs/TermClause" }, terms: { $ref: "#/$defs/TermsClause" }, range: { $ref: "#/$defs/RangeClause" }, exists: { $ref: "#/$defs/ExistsClause" }, prefix: { $ref: "#/$defs/PrefixClause" }, ids: { $ref: "#/$defs/IdsClause" }, bool: { $ref: "#/$defs/BoolClause" }, has_child: { $ref: "#/$defs/HasChildClause" }, has_parent: { $ref: "#/$defs/HasParentClause" }, parent_id: { $ref: "#/$defs/ParentIdClause" }, match_all: { $ref: "#/$defs/MatchAllClause" } } };
-var schema644 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/MatchWhole" }, planId: { $ref: "#/$defs/MatchWhole" }, _org: { $ref: "#/$defs/MatchWhole" }, objectId: { $ref: "#/$defs/MatchWhole" }, objectType: { $ref: "#/$defs/MatchWhole" }, planType: { $ref: "#/$defs/MatchWhole" }, creationDate: { $ref: "#/$defs/MatchDate" }, planName: { $ref: "#/$defs/MatchWords" }, "planName.keyword": { $ref: "#/$defs/MatchWhole" }, issuer: { $ref: "#/$defs/MatchWhole" }, planYear: { $ref: "#/$defs/MatchNumber" }, validFrom: { $ref: "#/$defs/MatchDate" }, validTo: { $ref: "#/$defs/MatchDate" }, state: { $ref: "#/$defs/MatchWhole" }, market: { $ref: "#/$defs/MatchWhole" }, metalLevel: { $ref: "#/$defs/MatchWhole" }, birthCost: { $ref: "#/$defs/MatchNumber" }, diabetesCost: { $ref: "#/$defs/MatchNumber" }, fractureCost: { $ref: "#/$defs/MatchNumber" }, deductible: { $ref: "#/$defs/MatchNumber" }, copay: { $ref: "#/$defs/MatchNumber" }, familyDeductible: { $ref: "#/$defs/MatchNumber" }, drugDeductible: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductible: { $ref: "#/$defs/MatchNumber" }, outOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/MatchNumber" }, name: { $ref: "#/$defs/MatchWords" }, "name.keyword": { $ref: "#/$defs/MatchWhole" }, code: { $ref: "#/$defs/MatchWhole" }, covered: { $ref: "#/$defs/MatchFlag" }, coinsurance: { $ref: "#/$defs/MatchNumber" }, deductibleApplies: { $ref: "#/$defs/MatchWhole" } } };
+var schema644 = { type: "object", additionalProperties: false, properties: { query: { $ref: "#/$defs/SearchQuery" }, size: { type: "integer", minimum: 0, maximum: 100 }, sort: { $ref: "#/$defs/SearchSort" }, aggs: { $ref: "#/$defs/SearchAggregations" }, highlight: { $ref: "#/$defs/SearchHighlight" }, _source: { $ref: "#/$defs/SearchSource" }, track_total_hits: { anyOf: [{ title: "a boolean", type: "boolean" }, { title: "an integer from 1 to 100000", type: "integer", minimum: 1, maximum: 1e5 }] }, paged: { type: "boolean" }, cursor: { type: "string", minLength: 1, maxLength: 32768 } } };
+var schema645 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { match: { $ref: "#/$defs/MatchClause" }, match_phrase: { $ref: "#/$defs/MatchPhraseClause" }, multi_match: { $ref: "#/$defs/MultiMatchClause" }, term: { $ref: "#/$defs/TermClause" }, terms: { $ref: "#/$defs/TermsClause" }, range: { $ref: "#/$defs/RangeClause" }, exists: { $ref: "#/$defs/ExistsClause" }, prefix: { $ref: "#/$defs/PrefixClause" }, ids: { $ref: "#/$defs/IdsClause" }, bool: { $ref: "#/$defs/BoolClause" }, has_child: { $ref: "#/$defs/HasChildClause" }, has_parent: { $ref: "#/$defs/HasParentClause" }, parent_id: { $ref: "#/$defs/ParentIdClause" }, match_all: { $ref: "#/$defs/MatchAllClause" } } };
+var schema646 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/MatchWhole" }, planId: { $ref: "#/$defs/MatchWhole" }, _org: { $ref: "#/$defs/MatchWhole" }, objectId: { $ref: "#/$defs/MatchWhole" }, objectType: { $ref: "#/$defs/MatchWhole" }, planType: { $ref: "#/$defs/MatchWhole" }, creationDate: { $ref: "#/$defs/MatchDate" }, planName: { $ref: "#/$defs/MatchWords" }, "planName.keyword": { $ref: "#/$defs/MatchWhole" }, issuer: { $ref: "#/$defs/MatchWhole" }, planYear: { $ref: "#/$defs/MatchNumber" }, validFrom: { $ref: "#/$defs/MatchDate" }, validTo: { $ref: "#/$defs/MatchDate" }, state: { $ref: "#/$defs/MatchWhole" }, market: { $ref: "#/$defs/MatchWhole" }, metalLevel: { $ref: "#/$defs/MatchWhole" }, birthCost: { $ref: "#/$defs/MatchNumber" }, diabetesCost: { $ref: "#/$defs/MatchNumber" }, fractureCost: { $ref: "#/$defs/MatchNumber" }, deductible: { $ref: "#/$defs/MatchNumber" }, copay: { $ref: "#/$defs/MatchNumber" }, familyDeductible: { $ref: "#/$defs/MatchNumber" }, drugDeductible: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductible: { $ref: "#/$defs/MatchNumber" }, outOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/MatchNumber" }, name: { $ref: "#/$defs/MatchWords" }, "name.keyword": { $ref: "#/$defs/MatchWhole" }, code: { $ref: "#/$defs/MatchWhole" }, covered: { $ref: "#/$defs/MatchFlag" }, coinsurance: { $ref: "#/$defs/MatchNumber" }, deductibleApplies: { $ref: "#/$defs/MatchWhole" } } };
 function validate301(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -29082,7 +29137,7 @@ function validate309(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate309.evaluated = { dynamicProps: true, dynamicItems: false };
-var schema655 = { type: "object", additionalProperties: false, required: ["query"], properties: { query: { $ref: "#/$defs/SearchText" }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
+var schema657 = { type: "object", additionalProperties: false, required: ["query"], properties: { query: { $ref: "#/$defs/SearchText" }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
 function validate314(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -29166,7 +29221,7 @@ function validate314(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "or" || data1 === "and")) {
-        const err7 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema655.properties.operator.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema657.properties.operator.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -29672,7 +29727,7 @@ function validate299(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema644.properties, key0)) {
+      if (!func3.call(schema646.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -30219,8 +30274,8 @@ function validate351(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate351.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema669 = { type: "object", additionalProperties: false, required: ["query", "fields"], properties: { query: { $ref: "#/$defs/SearchText" }, fields: { type: "array", minItems: 1, maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/WordsField" } } }, type: { type: "string", enum: ["best_fields", "most_fields", "phrase"] }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
-var schema671 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
+var schema671 = { type: "object", additionalProperties: false, required: ["query", "fields"], properties: { query: { $ref: "#/$defs/SearchText" }, fields: { type: "array", minItems: 1, maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/WordsField" } } }, type: { type: "string", enum: ["best_fields", "most_fields", "phrase"] }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
+var schema673 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
 function validate358(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -30342,7 +30397,7 @@ function validate358(data, { instancePath = "", parentData, parentDataProperty, 
               errors++;
             }
             if (!(data2 === "_org" || data2 === "objectId" || data2 === "objectType" || data2 === "planType" || data2 === "planName" || data2 === "planName.keyword" || data2 === "issuer" || data2 === "state" || data2 === "market" || data2 === "metalLevel" || data2 === "name" || data2 === "name.keyword" || data2 === "code" || data2 === "deductibleApplies")) {
-              const err9 = { instancePath: instancePath + "/fields/" + i0, schemaPath: "#/$defs/WordsField/enum", keyword: "enum", params: { allowedValues: schema671.enum }, message: "must be equal to one of the allowed values" };
+              const err9 = { instancePath: instancePath + "/fields/" + i0, schemaPath: "#/$defs/WordsField/enum", keyword: "enum", params: { allowedValues: schema673.enum }, message: "must be equal to one of the allowed values" };
               if (vErrors === null) {
                 vErrors = [err9];
               } else {
@@ -30405,7 +30460,7 @@ function validate358(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data3 === "best_fields" || data3 === "most_fields" || data3 === "phrase")) {
-        const err15 = { instancePath: instancePath + "/type", schemaPath: "#/properties/type/enum", keyword: "enum", params: { allowedValues: schema669.properties.type.enum }, message: "must be equal to one of the allowed values" };
+        const err15 = { instancePath: instancePath + "/type", schemaPath: "#/properties/type/enum", keyword: "enum", params: { allowedValues: schema671.properties.type.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err15];
         } else {
@@ -30426,7 +30481,7 @@ function validate358(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data4 === "or" || data4 === "and")) {
-        const err17 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema669.properties.operator.enum }, message: "must be equal to one of the allowed values" };
+        const err17 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema671.properties.operator.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err17];
         } else {
@@ -30479,7 +30534,7 @@ function validate358(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate358.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema673 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermText" }, planId: { $ref: "#/$defs/TermText" }, relation: { $ref: "#/$defs/TermRelation" }, revision: { $ref: "#/$defs/TermNumber" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, creationDate: { $ref: "#/$defs/TermDate" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, planYear: { $ref: "#/$defs/TermNumber" }, validFrom: { $ref: "#/$defs/TermDate" }, validTo: { $ref: "#/$defs/TermDate" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, birthCost: { $ref: "#/$defs/TermNumber" }, diabetesCost: { $ref: "#/$defs/TermNumber" }, fractureCost: { $ref: "#/$defs/TermNumber" }, deductible: { $ref: "#/$defs/TermNumber" }, copay: { $ref: "#/$defs/TermNumber" }, familyDeductible: { $ref: "#/$defs/TermNumber" }, drugDeductible: { $ref: "#/$defs/TermNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermNumber" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, covered: { $ref: "#/$defs/TermFlag" }, coinsurance: { $ref: "#/$defs/TermNumber" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
+var schema675 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermText" }, planId: { $ref: "#/$defs/TermText" }, relation: { $ref: "#/$defs/TermRelation" }, revision: { $ref: "#/$defs/TermNumber" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, creationDate: { $ref: "#/$defs/TermDate" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, planYear: { $ref: "#/$defs/TermNumber" }, validFrom: { $ref: "#/$defs/TermDate" }, validTo: { $ref: "#/$defs/TermDate" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, birthCost: { $ref: "#/$defs/TermNumber" }, diabetesCost: { $ref: "#/$defs/TermNumber" }, fractureCost: { $ref: "#/$defs/TermNumber" }, deductible: { $ref: "#/$defs/TermNumber" }, copay: { $ref: "#/$defs/TermNumber" }, familyDeductible: { $ref: "#/$defs/TermNumber" }, drugDeductible: { $ref: "#/$defs/TermNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermNumber" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, covered: { $ref: "#/$defs/TermFlag" }, coinsurance: { $ref: "#/$defs/TermNumber" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
 function validate362(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -30697,7 +30752,7 @@ function validate361(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate361.evaluated = { dynamicProps: true, dynamicItems: false };
-var schema679 = { type: "string", enum: ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+var schema681 = { type: "string", enum: ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
 function validate367(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -30741,7 +30796,7 @@ function validate367(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "plan" || data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err3 = { instancePath: instancePath + "/value", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema679.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/value", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema681.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -30818,7 +30873,7 @@ function validate366(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "plan" || data === "planCostShare" || data === "linkedPlanService" || data === "linkedService" || data === "planserviceCostShare" || data === "benefit" || data === "planCostShares" || data === "linkedPlanServices" || data === "planserviceCostShares" || data === "benefits")) {
-    const err1 = { instancePath, schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema679.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema681.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -31589,7 +31644,7 @@ function validate360(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema673.properties, key0)) {
+      if (!func3.call(schema675.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -31822,7 +31877,7 @@ function validate360(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate360.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema694 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermsText" }, planId: { $ref: "#/$defs/TermsText" }, _org: { $ref: "#/$defs/TermsText" }, objectId: { $ref: "#/$defs/TermsText" }, objectType: { $ref: "#/$defs/TermsText" }, planType: { $ref: "#/$defs/TermsText" }, creationDate: { $ref: "#/$defs/TermsDate" }, "planName.keyword": { $ref: "#/$defs/TermsText" }, issuer: { $ref: "#/$defs/TermsText" }, planYear: { $ref: "#/$defs/TermsNumber" }, validFrom: { $ref: "#/$defs/TermsDate" }, validTo: { $ref: "#/$defs/TermsDate" }, state: { $ref: "#/$defs/TermsText" }, market: { $ref: "#/$defs/TermsText" }, metalLevel: { $ref: "#/$defs/TermsText" }, birthCost: { $ref: "#/$defs/TermsNumber" }, diabetesCost: { $ref: "#/$defs/TermsNumber" }, fractureCost: { $ref: "#/$defs/TermsNumber" }, deductible: { $ref: "#/$defs/TermsNumber" }, copay: { $ref: "#/$defs/TermsNumber" }, familyDeductible: { $ref: "#/$defs/TermsNumber" }, drugDeductible: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermsNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermsNumber" }, "name.keyword": { $ref: "#/$defs/TermsText" }, code: { $ref: "#/$defs/TermsText" }, coinsurance: { $ref: "#/$defs/TermsNumber" }, deductibleApplies: { $ref: "#/$defs/TermsText" } } };
+var schema696 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermsText" }, planId: { $ref: "#/$defs/TermsText" }, _org: { $ref: "#/$defs/TermsText" }, objectId: { $ref: "#/$defs/TermsText" }, objectType: { $ref: "#/$defs/TermsText" }, planType: { $ref: "#/$defs/TermsText" }, creationDate: { $ref: "#/$defs/TermsDate" }, "planName.keyword": { $ref: "#/$defs/TermsText" }, issuer: { $ref: "#/$defs/TermsText" }, planYear: { $ref: "#/$defs/TermsNumber" }, validFrom: { $ref: "#/$defs/TermsDate" }, validTo: { $ref: "#/$defs/TermsDate" }, state: { $ref: "#/$defs/TermsText" }, market: { $ref: "#/$defs/TermsText" }, metalLevel: { $ref: "#/$defs/TermsText" }, birthCost: { $ref: "#/$defs/TermsNumber" }, diabetesCost: { $ref: "#/$defs/TermsNumber" }, fractureCost: { $ref: "#/$defs/TermsNumber" }, deductible: { $ref: "#/$defs/TermsNumber" }, copay: { $ref: "#/$defs/TermsNumber" }, familyDeductible: { $ref: "#/$defs/TermsNumber" }, drugDeductible: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermsNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermsNumber" }, "name.keyword": { $ref: "#/$defs/TermsText" }, code: { $ref: "#/$defs/TermsText" }, coinsurance: { $ref: "#/$defs/TermsNumber" }, deductibleApplies: { $ref: "#/$defs/TermsText" } } };
 function validate413(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -32177,7 +32232,7 @@ function validate412(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema694.properties, key0)) {
+      if (!func3.call(schema696.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -33547,7 +33602,7 @@ function validate412(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate412.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema714 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { revision: { $ref: "#/$defs/RangeNumber" }, creationDate: { $ref: "#/$defs/RangeDate" }, planYear: { $ref: "#/$defs/RangeNumber" }, validFrom: { $ref: "#/$defs/RangeDate" }, validTo: { $ref: "#/$defs/RangeDate" }, birthCost: { $ref: "#/$defs/RangeNumber" }, diabetesCost: { $ref: "#/$defs/RangeNumber" }, fractureCost: { $ref: "#/$defs/RangeNumber" }, deductible: { $ref: "#/$defs/RangeNumber" }, copay: { $ref: "#/$defs/RangeNumber" }, familyDeductible: { $ref: "#/$defs/RangeNumber" }, drugDeductible: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductible: { $ref: "#/$defs/RangeNumber" }, outOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/RangeNumber" }, coinsurance: { $ref: "#/$defs/RangeNumber" } } };
+var schema716 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { revision: { $ref: "#/$defs/RangeNumber" }, creationDate: { $ref: "#/$defs/RangeDate" }, planYear: { $ref: "#/$defs/RangeNumber" }, validFrom: { $ref: "#/$defs/RangeDate" }, validTo: { $ref: "#/$defs/RangeDate" }, birthCost: { $ref: "#/$defs/RangeNumber" }, diabetesCost: { $ref: "#/$defs/RangeNumber" }, fractureCost: { $ref: "#/$defs/RangeNumber" }, deductible: { $ref: "#/$defs/RangeNumber" }, copay: { $ref: "#/$defs/RangeNumber" }, familyDeductible: { $ref: "#/$defs/RangeNumber" }, drugDeductible: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductible: { $ref: "#/$defs/RangeNumber" }, outOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/RangeNumber" }, coinsurance: { $ref: "#/$defs/RangeNumber" } } };
 function validate434(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -34224,7 +34279,7 @@ function validate433(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema714.properties, key0)) {
+      if (!func3.call(schema716.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["revision", "creationDate", "planYear", "validFrom", "validTo", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -34361,7 +34416,7 @@ function validate433(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate433.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema724 = { type: "string", enum: ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+var schema726 = { type: "string", enum: ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
 function validate456(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -34405,7 +34460,7 @@ function validate456(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planId" || data0 === "relation" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/AnyField/enum", keyword: "enum", params: { allowedValues: schema724.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/AnyField/enum", keyword: "enum", params: { allowedValues: schema726.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -34458,7 +34513,7 @@ function validate456(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate456.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema726 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { planId: { $ref: "#/$defs/TermText" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
+var schema728 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { planId: { $ref: "#/$defs/TermText" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
 function validate458(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -34489,7 +34544,7 @@ function validate458(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema726.properties, key0)) {
+      if (!func3.call(schema728.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planId", "_org", "objectId", "objectType", "planType", "planName.keyword", "issuer", "state", "market", "metalLevel", "name.keyword", "code", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -34933,12 +34988,12 @@ function validate476(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate476.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema732 = { type: "object", additionalProperties: false, required: ["type", "query"], properties: { type: { $ref: "#/$defs/ChildRelation" }, query: { $ref: "#/$defs/SearchQuery" }, score_mode: { type: "string", enum: ["none", "avg", "sum", "max", "min"] }, min_children: { type: "integer", minimum: 1, maximum: 1000 }, max_children: { type: "integer", minimum: 1, maximum: 1000 }, inner_hits: { $ref: "#/$defs/SearchInnerHits" }, boost: { $ref: "#/$defs/Boost" } } };
-var schema733 = { type: "string", enum: ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-var schema737 = { type: "string", enum: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-var schema738 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _score: { $ref: "#/$defs/SortOrder" }, planId: { $ref: "#/$defs/SortOrder" }, revision: { $ref: "#/$defs/SortOrder" }, _org: { $ref: "#/$defs/SortOrder" }, objectId: { $ref: "#/$defs/SortOrder" }, objectType: { $ref: "#/$defs/SortOrder" }, planType: { $ref: "#/$defs/SortOrder" }, creationDate: { $ref: "#/$defs/SortOrder" }, "planName.keyword": { $ref: "#/$defs/SortOrder" }, issuer: { $ref: "#/$defs/SortOrder" }, planYear: { $ref: "#/$defs/SortOrder" }, validFrom: { $ref: "#/$defs/SortOrder" }, validTo: { $ref: "#/$defs/SortOrder" }, state: { $ref: "#/$defs/SortOrder" }, market: { $ref: "#/$defs/SortOrder" }, metalLevel: { $ref: "#/$defs/SortOrder" }, birthCost: { $ref: "#/$defs/SortOrder" }, diabetesCost: { $ref: "#/$defs/SortOrder" }, fractureCost: { $ref: "#/$defs/SortOrder" }, deductible: { $ref: "#/$defs/SortOrder" }, copay: { $ref: "#/$defs/SortOrder" }, familyDeductible: { $ref: "#/$defs/SortOrder" }, drugDeductible: { $ref: "#/$defs/SortOrder" }, familyDrugDeductible: { $ref: "#/$defs/SortOrder" }, outOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/SortOrder" }, "name.keyword": { $ref: "#/$defs/SortOrder" }, code: { $ref: "#/$defs/SortOrder" }, covered: { $ref: "#/$defs/SortOrder" }, coinsurance: { $ref: "#/$defs/SortOrder" }, deductibleApplies: { $ref: "#/$defs/SortOrder" } } };
-var schema739 = { anyOf: [{ title: "asc or desc", type: "string", enum: ["asc", "desc"] }, { title: "an object with order", $ref: "#/$defs/SortOrderOptions" }] };
-var schema740 = { type: "object", additionalProperties: false, required: ["order"], properties: { order: { type: "string", enum: ["asc", "desc"] }, missing: { type: "string", enum: ["_first", "_last"] } } };
+var schema734 = { type: "object", additionalProperties: false, required: ["type", "query"], properties: { type: { $ref: "#/$defs/ChildRelation" }, query: { $ref: "#/$defs/SearchQuery" }, score_mode: { type: "string", enum: ["none", "avg", "sum", "max", "min"] }, min_children: { type: "integer", minimum: 1, maximum: 1000 }, max_children: { type: "integer", minimum: 1, maximum: 1000 }, inner_hits: { $ref: "#/$defs/SearchInnerHits" }, boost: { $ref: "#/$defs/Boost" } } };
+var schema735 = { type: "string", enum: ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+var schema739 = { type: "string", enum: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+var schema740 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _score: { $ref: "#/$defs/SortOrder" }, planId: { $ref: "#/$defs/SortOrder" }, revision: { $ref: "#/$defs/SortOrder" }, _org: { $ref: "#/$defs/SortOrder" }, objectId: { $ref: "#/$defs/SortOrder" }, objectType: { $ref: "#/$defs/SortOrder" }, planType: { $ref: "#/$defs/SortOrder" }, creationDate: { $ref: "#/$defs/SortOrder" }, "planName.keyword": { $ref: "#/$defs/SortOrder" }, issuer: { $ref: "#/$defs/SortOrder" }, planYear: { $ref: "#/$defs/SortOrder" }, validFrom: { $ref: "#/$defs/SortOrder" }, validTo: { $ref: "#/$defs/SortOrder" }, state: { $ref: "#/$defs/SortOrder" }, market: { $ref: "#/$defs/SortOrder" }, metalLevel: { $ref: "#/$defs/SortOrder" }, birthCost: { $ref: "#/$defs/SortOrder" }, diabetesCost: { $ref: "#/$defs/SortOrder" }, fractureCost: { $ref: "#/$defs/SortOrder" }, deductible: { $ref: "#/$defs/SortOrder" }, copay: { $ref: "#/$defs/SortOrder" }, familyDeductible: { $ref: "#/$defs/SortOrder" }, drugDeductible: { $ref: "#/$defs/SortOrder" }, familyDrugDeductible: { $ref: "#/$defs/SortOrder" }, outOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/SortOrder" }, "name.keyword": { $ref: "#/$defs/SortOrder" }, code: { $ref: "#/$defs/SortOrder" }, covered: { $ref: "#/$defs/SortOrder" }, coinsurance: { $ref: "#/$defs/SortOrder" }, deductibleApplies: { $ref: "#/$defs/SortOrder" } } };
+var schema741 = { anyOf: [{ title: "asc or desc", type: "string", enum: ["asc", "desc"] }, { title: "an object with order", $ref: "#/$defs/SortOrderOptions" }] };
+var schema742 = { type: "object", additionalProperties: false, required: ["order"], properties: { order: { type: "string", enum: ["asc", "desc"] }, missing: { type: "string", enum: ["_first", "_last"] } } };
 function validate487(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -34963,7 +35018,7 @@ function validate487(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "asc" || data === "desc")) {
-    const err1 = { instancePath, schemaPath: "#/anyOf/0/enum", keyword: "enum", params: { allowedValues: schema739.anyOf[0].enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/anyOf/0/enum", keyword: "enum", params: { allowedValues: schema741.anyOf[0].enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -35008,7 +35063,7 @@ function validate487(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "asc" || data0 === "desc")) {
-        const err5 = { instancePath: instancePath + "/order", schemaPath: "#/$defs/SortOrderOptions/properties/order/enum", keyword: "enum", params: { allowedValues: schema740.properties.order.enum }, message: "must be equal to one of the allowed values" };
+        const err5 = { instancePath: instancePath + "/order", schemaPath: "#/$defs/SortOrderOptions/properties/order/enum", keyword: "enum", params: { allowedValues: schema742.properties.order.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -35029,7 +35084,7 @@ function validate487(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "_first" || data1 === "_last")) {
-        const err7 = { instancePath: instancePath + "/missing", schemaPath: "#/$defs/SortOrderOptions/properties/missing/enum", keyword: "enum", params: { allowedValues: schema740.properties.missing.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/missing", schemaPath: "#/$defs/SortOrderOptions/properties/missing/enum", keyword: "enum", params: { allowedValues: schema742.properties.missing.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -35120,7 +35175,7 @@ function validate486(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema738.properties, key0)) {
+      if (!func3.call(schema740.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -35400,7 +35455,7 @@ function validate485(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "_score" || data0 === "planId" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SortField/enum", keyword: "enum", params: { allowedValues: schema737.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SortField/enum", keyword: "enum", params: { allowedValues: schema739.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -35492,7 +35547,7 @@ function validate485(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate485.evaluated = { dynamicProps: false, dynamicItems: true };
-var schema741 = { type: "object", additionalProperties: false, required: ["fields"], properties: { fields: { $ref: "#/$defs/HighlightFields" }, pre_tags: { $ref: "#/$defs/HighlightTags" }, post_tags: { $ref: "#/$defs/HighlightTags" }, encoder: { type: "string", enum: ["default", "html"] } } };
+var schema743 = { type: "object", additionalProperties: false, required: ["fields"], properties: { fields: { $ref: "#/$defs/HighlightFields" }, pre_tags: { $ref: "#/$defs/HighlightTags" }, post_tags: { $ref: "#/$defs/HighlightTags" }, encoder: { type: "string", enum: ["default", "html"] } } };
 function validate525(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -35984,7 +36039,7 @@ function validate524(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data5 === "default" || data5 === "html")) {
-        const err21 = { instancePath: instancePath + "/encoder", schemaPath: "#/properties/encoder/enum", keyword: "enum", params: { allowedValues: schema741.properties.encoder.enum }, message: "must be equal to one of the allowed values" };
+        const err21 = { instancePath: instancePath + "/encoder", schemaPath: "#/properties/encoder/enum", keyword: "enum", params: { allowedValues: schema743.properties.encoder.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err21];
         } else {
@@ -36006,7 +36061,7 @@ function validate524(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate524.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema748 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
+var schema750 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
 function validate530(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -36056,7 +36111,7 @@ function validate530(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema748.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema750.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -36189,7 +36244,7 @@ function validate528(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "_org" || data === "objectId" || data === "objectType" || data === "planType" || data === "creationDate" || data === "planName" || data === "issuer" || data === "planYear" || data === "validFrom" || data === "validTo" || data === "state" || data === "market" || data === "metalLevel" || data === "birthCost" || data === "diabetesCost" || data === "fractureCost" || data === "deductible" || data === "copay" || data === "familyDeductible" || data === "drugDeductible" || data === "familyDrugDeductible" || data === "outOfPocketLimit" || data === "familyOutOfPocketLimit" || data === "familyDeductiblePerPerson" || data === "familyDrugDeductiblePerPerson" || data === "familyOutOfPocketLimitPerPerson" || data === "name" || data === "code" || data === "covered" || data === "coinsurance" || data === "deductibleApplies")) {
-    const err2 = { instancePath, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema748.enum }, message: "must be equal to one of the allowed values" };
+    const err2 = { instancePath, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema750.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err2];
     } else {
@@ -36240,7 +36295,7 @@ function validate528(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err5 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema748.enum }, message: "must be equal to one of the allowed values" };
+          const err5 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema750.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err5];
           } else {
@@ -36513,7 +36568,7 @@ function validate483(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema733.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema735.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -36540,7 +36595,7 @@ function validate483(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data2 === "none" || data2 === "avg" || data2 === "sum" || data2 === "max" || data2 === "min")) {
-        const err6 = { instancePath: instancePath + "/score_mode", schemaPath: "#/properties/score_mode/enum", keyword: "enum", params: { allowedValues: schema732.properties.score_mode.enum }, message: "must be equal to one of the allowed values" };
+        const err6 = { instancePath: instancePath + "/score_mode", schemaPath: "#/properties/score_mode/enum", keyword: "enum", params: { allowedValues: schema734.properties.score_mode.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err6];
         } else {
@@ -36663,7 +36718,7 @@ function validate483(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate483.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema755 = { type: "string", enum: ["plan", "linkedPlanService", "linkedPlanServices"] };
+var schema757 = { type: "string", enum: ["plan", "linkedPlanService", "linkedPlanServices"] };
 function validate537(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -36716,7 +36771,7 @@ function validate537(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "plan" || data0 === "linkedPlanService" || data0 === "linkedPlanServices")) {
-        const err4 = { instancePath: instancePath + "/parent_type", schemaPath: "#/$defs/ParentRelation/enum", keyword: "enum", params: { allowedValues: schema755.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/parent_type", schemaPath: "#/$defs/ParentRelation/enum", keyword: "enum", params: { allowedValues: schema757.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -36844,7 +36899,7 @@ function validate540(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema733.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema735.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -37033,7 +37088,7 @@ function validate298(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema643.properties, key0)) {
+      if (!func3.call(schema645.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["match", "match_phrase", "multi_match", "term", "terms", "range", "exists", "prefix", "ids", "bool", "has_child", "has_parent", "parent_id", "match_all"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -37140,9 +37195,9 @@ function validate298(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate298.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema765 = { type: "object", additionalProperties: false, properties: { terms: { $ref: "#/$defs/TermsAggregation" }, stats: { $ref: "#/$defs/StatsAggregation" }, percentiles: { $ref: "#/$defs/PercentilesAggregation" }, range: { $ref: "#/$defs/RangeAggregation" }, histogram: { $ref: "#/$defs/HistogramAggregation" }, date_histogram: { $ref: "#/$defs/DateHistogramAggregation" }, filter: { $ref: "#/$defs/SearchQuery" }, children: { $ref: "#/$defs/JoinAggregation" }, parent: { $ref: "#/$defs/JoinAggregation" }, aggs: { $ref: "#/$defs/SearchAggregations" } } };
-var schema766 = { type: "object", additionalProperties: false, required: ["field"], properties: { field: { $ref: "#/$defs/GroupField" }, size: { type: "integer", minimum: 1, maximum: 100 }, missing: { anyOf: [{ title: "a text", $ref: "#/$defs/SearchText" }, { title: "a number", type: "number" }, { title: "a boolean", type: "boolean" }] }, order: { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _count: { type: "string", enum: ["desc"] }, _key: { type: "string", enum: ["asc", "desc"] } } } } };
-var schema767 = { type: "string", enum: ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+var schema767 = { type: "object", additionalProperties: false, properties: { terms: { $ref: "#/$defs/TermsAggregation" }, stats: { $ref: "#/$defs/StatsAggregation" }, percentiles: { $ref: "#/$defs/PercentilesAggregation" }, range: { $ref: "#/$defs/RangeAggregation" }, histogram: { $ref: "#/$defs/HistogramAggregation" }, date_histogram: { $ref: "#/$defs/DateHistogramAggregation" }, filter: { $ref: "#/$defs/SearchQuery" }, children: { $ref: "#/$defs/JoinAggregation" }, parent: { $ref: "#/$defs/JoinAggregation" }, aggs: { $ref: "#/$defs/SearchAggregations" } } };
+var schema768 = { type: "object", additionalProperties: false, required: ["field"], properties: { field: { $ref: "#/$defs/GroupField" }, size: { type: "integer", minimum: 1, maximum: 100 }, missing: { anyOf: [{ title: "a text", $ref: "#/$defs/SearchText" }, { title: "a number", type: "number" }, { title: "a boolean", type: "boolean" }] }, order: { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _count: { type: "string", enum: ["desc"] }, _key: { type: "string", enum: ["asc", "desc"] } } } } };
+var schema769 = { type: "string", enum: ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
 function validate548(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -37186,7 +37241,7 @@ function validate548(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planId" || data0 === "relation" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/GroupField/enum", keyword: "enum", params: { allowedValues: schema767.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/GroupField/enum", keyword: "enum", params: { allowedValues: schema769.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -37376,7 +37431,7 @@ function validate548(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data4 === "desc")) {
-            const err18 = { instancePath: instancePath + "/order/_count", schemaPath: "#/properties/order/properties/_count/enum", keyword: "enum", params: { allowedValues: schema766.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" };
+            const err18 = { instancePath: instancePath + "/order/_count", schemaPath: "#/properties/order/properties/_count/enum", keyword: "enum", params: { allowedValues: schema768.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err18];
             } else {
@@ -37397,7 +37452,7 @@ function validate548(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data5 === "asc" || data5 === "desc")) {
-            const err20 = { instancePath: instancePath + "/order/_key", schemaPath: "#/properties/order/properties/_key/enum", keyword: "enum", params: { allowedValues: schema766.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" };
+            const err20 = { instancePath: instancePath + "/order/_key", schemaPath: "#/properties/order/properties/_key/enum", keyword: "enum", params: { allowedValues: schema768.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err20];
             } else {
@@ -37429,7 +37484,7 @@ function validate548(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate548.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema770 = { type: "string", enum: ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
+var schema772 = { type: "string", enum: ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
 function validate550(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -37473,7 +37528,7 @@ function validate550(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema770.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema772.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -37538,7 +37593,7 @@ function validate552(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema770.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema772.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -37714,7 +37769,7 @@ function validate554(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err4 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema770.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema772.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -37965,7 +38020,7 @@ function validate556(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema770.enum }, message: "must be equal to one of the allowed values" };
+        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema772.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -38107,8 +38162,8 @@ function validate556(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate556.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema778 = { type: "object", additionalProperties: false, required: ["field", "calendar_interval", "hard_bounds"], properties: { field: { $ref: "#/$defs/DateField" }, calendar_interval: { type: "string", enum: ["day", "week", "month", "quarter", "year"] }, min_doc_count: { type: "integer", minimum: 0, maximum: 1e6 }, hard_bounds: { type: "object", additionalProperties: false, required: ["min", "max"], properties: { min: { $ref: "#/$defs/CalendarDate" }, max: { $ref: "#/$defs/CalendarDate" } } } } };
-var schema779 = { type: "string", enum: ["creationDate", "validFrom", "validTo"] };
+var schema780 = { type: "object", additionalProperties: false, required: ["field", "calendar_interval", "hard_bounds"], properties: { field: { $ref: "#/$defs/DateField" }, calendar_interval: { type: "string", enum: ["day", "week", "month", "quarter", "year"] }, min_doc_count: { type: "integer", minimum: 0, maximum: 1e6 }, hard_bounds: { type: "object", additionalProperties: false, required: ["min", "max"], properties: { min: { $ref: "#/$defs/CalendarDate" }, max: { $ref: "#/$defs/CalendarDate" } } } } };
+var schema781 = { type: "string", enum: ["creationDate", "validFrom", "validTo"] };
 function validate558(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -38170,7 +38225,7 @@ function validate558(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "creationDate" || data0 === "validFrom" || data0 === "validTo")) {
-        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/DateField/enum", keyword: "enum", params: { allowedValues: schema779.enum }, message: "must be equal to one of the allowed values" };
+        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/DateField/enum", keyword: "enum", params: { allowedValues: schema781.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -38191,7 +38246,7 @@ function validate558(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "day" || data1 === "week" || data1 === "month" || data1 === "quarter" || data1 === "year")) {
-        const err7 = { instancePath: instancePath + "/calendar_interval", schemaPath: "#/properties/calendar_interval/enum", keyword: "enum", params: { allowedValues: schema778.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/calendar_interval", schemaPath: "#/properties/calendar_interval/enum", keyword: "enum", params: { allowedValues: schema780.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -38554,7 +38609,7 @@ function validate561(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err3 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema733.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema735.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -38589,7 +38644,7 @@ function validate547(data, { instancePath = "", parentData, parentDataProperty, 
   }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema765.properties, key0)) {
+      if (!func3.call(schema767.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["terms", "stats", "percentiles", "range", "histogram", "date_histogram", "filter", "children", "parent", "aggs"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -38773,7 +38828,7 @@ function validate1172(data, { instancePath = "", parentData, parentDataProperty,
   }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema642.properties, key0)) {
+      if (!func3.call(schema644.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "size", "sort", "aggs", "highlight", "_source", "track_total_hits", "paged", "cursor"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -39003,8 +39058,8 @@ function validate1171(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1171.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkSearchResult = validate1179;
-var schema1021 = { type: "object", additionalProperties: false, required: ["value", "relation"], properties: { value: { type: "integer", minimum: 0 }, relation: { type: "string", enum: ["eq", "gte"] } } };
-var schema1022 = { type: "object", additionalProperties: false, required: ["objectId", "relation", "planId", "revision", "etag", "score"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, relation: { $ref: "#/$defs/Relation" }, planId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, parentId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, score: { type: ["number", "null"] }, sort: { type: "array", items: { type: ["string", "number", "boolean", "null"] } }, source: { type: "object", additionalProperties: true }, highlight: { type: "object", additionalProperties: { type: "array", items: { type: "string" } } }, innerHits: { type: "object", additionalProperties: { $ref: "#/$defs/SearchInnerResult" } } } };
+var schema1023 = { type: "object", additionalProperties: false, required: ["value", "relation"], properties: { value: { type: "integer", minimum: 0 }, relation: { type: "string", enum: ["eq", "gte"] } } };
+var schema1024 = { type: "object", additionalProperties: false, required: ["objectId", "relation", "planId", "revision", "etag", "score"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, relation: { $ref: "#/$defs/Relation" }, planId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, parentId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, score: { type: ["number", "null"] }, sort: { type: "array", items: { type: ["string", "number", "boolean", "null"] } }, source: { type: "object", additionalProperties: true }, highlight: { type: "object", additionalProperties: { type: "array", items: { type: "string" } } }, innerHits: { type: "object", additionalProperties: { $ref: "#/$defs/SearchInnerResult" } } } };
 var wrapper5 = { validate: validate978 };
 function validate979(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -39113,7 +39168,7 @@ function validate979(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data2 === "eq" || data2 === "gte")) {
-            const err9 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema1021.properties.relation.enum }, message: "must be equal to one of the allowed values" };
+            const err9 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema1023.properties.relation.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err9];
             } else {
@@ -39279,7 +39334,7 @@ function validate978(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1022.properties, key0)) {
+      if (!func3.call(schema1024.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "relation", "planId", "_org", "parentId", "revision", "etag", "score", "sort", "source", "highlight", "innerHits"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -39341,7 +39396,7 @@ function validate978(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "plan" || data1 === "planCostShare" || data1 === "linkedPlanService" || data1 === "linkedService" || data1 === "planserviceCostShare" || data1 === "benefit" || data1 === "planCostShares" || data1 === "linkedPlanServices" || data1 === "planserviceCostShares" || data1 === "benefits")) {
-        const err12 = { instancePath: instancePath + "/relation", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema679.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/relation", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema681.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -39527,7 +39582,7 @@ function validate978(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.score !== undefined && func3.call(data, "score")) {
       let data7 = data.score;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        const err30 = { instancePath: instancePath + "/score", schemaPath: "#/properties/score/type", keyword: "type", params: { type: schema1022.properties.score.type }, message: "must be number,null" };
+        const err30 = { instancePath: instancePath + "/score", schemaPath: "#/properties/score/type", keyword: "type", params: { type: schema1024.properties.score.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err30];
         } else {
@@ -39543,7 +39598,7 @@ function validate978(data, { instancePath = "", parentData, parentDataProperty, 
         for (let i0 = 0;i0 < len0; i0++) {
           let data9 = data8[i0];
           if (typeof data9 !== "string" && !(typeof data9 == "number" && isFinite(data9)) && typeof data9 !== "boolean" && data9 !== null) {
-            const err31 = { instancePath: instancePath + "/sort/" + i0, schemaPath: "#/properties/sort/items/type", keyword: "type", params: { type: schema1022.properties.sort.items.type }, message: "must be string,number,boolean,null" };
+            const err31 = { instancePath: instancePath + "/sort/" + i0, schemaPath: "#/properties/sort/items/type", keyword: "type", params: { type: schema1024.properties.sort.items.type }, message: "must be string,number,boolean,null" };
             if (vErrors === null) {
               vErrors = [err31];
             } else {
@@ -39644,8 +39699,8 @@ function validate978(data, { instancePath = "", parentData, parentDataProperty, 
   return errors === 0;
 }
 validate978.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
-var schema1033 = { type: "object", additionalProperties: false, properties: { buckets: { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { $ref: "#/$defs/SearchBucket" } } }, otherDocCount: { type: "integer", minimum: 0 }, docCount: { type: "integer", minimum: 0 }, count: { type: "integer", minimum: 0 }, min: { type: ["number", "null"] }, max: { type: ["number", "null"] }, avg: { type: ["number", "null"] }, sum: { type: "number" }, percentiles: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { type: "object", additionalProperties: false, required: ["percent", "value"], properties: { percent: { type: "number", minimum: 0, maximum: 100 }, value: { type: ["number", "null"] } } } } }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
-var schema1034 = { type: "object", additionalProperties: false, required: ["key", "docCount"], properties: { key: { type: ["string", "number", "boolean"] }, from: { type: "number" }, to: { type: "number" }, docCount: { type: "integer", minimum: 0 }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
+var schema1035 = { type: "object", additionalProperties: false, properties: { buckets: { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { $ref: "#/$defs/SearchBucket" } } }, otherDocCount: { type: "integer", minimum: 0 }, docCount: { type: "integer", minimum: 0 }, count: { type: "integer", minimum: 0 }, min: { type: ["number", "null"] }, max: { type: ["number", "null"] }, avg: { type: ["number", "null"] }, sum: { type: "number" }, percentiles: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { type: "object", additionalProperties: false, required: ["percent", "value"], properties: { percent: { type: "number", minimum: 0, maximum: 100 }, value: { type: ["number", "null"] } } } } }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
+var schema1036 = { type: "object", additionalProperties: false, required: ["key", "docCount"], properties: { key: { type: ["string", "number", "boolean"] }, from: { type: "number" }, to: { type: "number" }, docCount: { type: "integer", minimum: 0 }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
 var wrapper6 = { validate: validate982 };
 function validate984(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -39690,7 +39745,7 @@ function validate984(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.key !== undefined && func3.call(data, "key")) {
       let data0 = data.key;
       if (typeof data0 !== "string" && !(typeof data0 == "number" && isFinite(data0)) && typeof data0 !== "boolean") {
-        const err3 = { instancePath: instancePath + "/key", schemaPath: "#/properties/key/type", keyword: "type", params: { type: schema1034.properties.key.type }, message: "must be string,number,boolean" };
+        const err3 = { instancePath: instancePath + "/key", schemaPath: "#/properties/key/type", keyword: "type", params: { type: schema1036.properties.key.type }, message: "must be string,number,boolean" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -39777,7 +39832,7 @@ function validate983(data, { instancePath = "", parentData, parentDataProperty, 
   }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1033.properties, key0)) {
+      if (!func3.call(schema1035.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["buckets", "otherDocCount", "docCount", "count", "min", "max", "avg", "sum", "percentiles", "aggregations"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -39927,7 +39982,7 @@ function validate983(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.min !== undefined && func3.call(data, "min")) {
       let data5 = data.min;
       if (!(typeof data5 == "number" && isFinite(data5)) && data5 !== null) {
-        const err11 = { instancePath: instancePath + "/min", schemaPath: "#/properties/min/type", keyword: "type", params: { type: schema1033.properties.min.type }, message: "must be number,null" };
+        const err11 = { instancePath: instancePath + "/min", schemaPath: "#/properties/min/type", keyword: "type", params: { type: schema1035.properties.min.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -39939,7 +39994,7 @@ function validate983(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.max !== undefined && func3.call(data, "max")) {
       let data6 = data.max;
       if (!(typeof data6 == "number" && isFinite(data6)) && data6 !== null) {
-        const err12 = { instancePath: instancePath + "/max", schemaPath: "#/properties/max/type", keyword: "type", params: { type: schema1033.properties.max.type }, message: "must be number,null" };
+        const err12 = { instancePath: instancePath + "/max", schemaPath: "#/properties/max/type", keyword: "type", params: { type: schema1035.properties.max.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -39951,7 +40006,7 @@ function validate983(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.avg !== undefined && func3.call(data, "avg")) {
       let data7 = data.avg;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        const err13 = { instancePath: instancePath + "/avg", schemaPath: "#/properties/avg/type", keyword: "type", params: { type: schema1033.properties.avg.type }, message: "must be number,null" };
+        const err13 = { instancePath: instancePath + "/avg", schemaPath: "#/properties/avg/type", keyword: "type", params: { type: schema1035.properties.avg.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -40067,7 +40122,7 @@ function validate983(data, { instancePath = "", parentData, parentDataProperty, 
               if (data10.value !== undefined && func3.call(data10, "value")) {
                 let data12 = data10.value;
                 if (!(typeof data12 == "number" && isFinite(data12)) && data12 !== null) {
-                  const err22 = { instancePath: instancePath + "/percentiles/" + i1 + "/value", schemaPath: "#/properties/percentiles/else/items/properties/value/type", keyword: "type", params: { type: schema1033.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" };
+                  const err22 = { instancePath: instancePath + "/percentiles/" + i1 + "/value", schemaPath: "#/properties/percentiles/else/items/properties/value/type", keyword: "type", params: { type: schema1035.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" };
                   if (vErrors === null) {
                     vErrors = [err22];
                   } else {
@@ -40343,7 +40398,7 @@ function validate1180(data, { instancePath = "", parentData, parentDataProperty,
             errors++;
           }
           if (!(data6 === "eq" || data6 === "gte")) {
-            const err15 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema1021.properties.relation.enum }, message: "must be equal to one of the allowed values" };
+            const err15 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema1023.properties.relation.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err15];
             } else {
@@ -40522,7 +40577,7 @@ function validate1184(data, { instancePath = "", parentData, parentDataProperty,
 }
 validate1184.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkSuggestQueryInclude = validate1056;
-var schema1106 = { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["meant"] } } };
+var schema1108 = { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["meant"] } } };
 function validate1056(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -40572,7 +40627,7 @@ function validate1056(data, { instancePath = "", parentData, parentDataProperty,
           errors++;
         }
         if (!(data0 === "meant")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1106.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1108.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -41128,7 +41183,7 @@ function validate1187(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "search" || data === "history")) {
-    const err1 = { instancePath, schemaPath: "components#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema591.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "components#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema593.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {

@@ -32,6 +32,17 @@ do
     return redis.call('HMGET', ROOT .. 'markets:' .. args[1], unpack(args, 2))
   end
 
+  -- ARGV: org, state, and the most years. Returns the JSON of the state's ZIP codes in the newest years, oldest first.
+  function api.read_zip_codes(_, args)
+    local key, fields = ROOT .. 'markets:' .. args[1], {}
+    for _, field in ipairs(redis.call('HKEYS', key)) do
+      if field:match('^(%u+):%d+:zipCodes$') == args[2] then fields[#fields + 1] = field end
+    end
+    if #fields == 0 then return {} end
+    table.sort(fields)
+    return redis.call('HMGET', key, unpack(fields, math.max(1, #fields - args[3] + 1)))
+  end
+
   -- ARGV: org, or empty for all. Returns the newest number, the head, a revision from which on the organization has no
   -- later change, the number of its last declaration, and the epoch.
   function api.market_state(_, args)
