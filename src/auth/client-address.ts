@@ -15,10 +15,15 @@ export function findClientAddress(
 ): string {
   const direct = normalize(peer ?? '');
   if (direct === undefined) return 'unknown';
-  const isProxy = proxies?.check(direct, toFamily(direct)) === true;
+  const isProxy = isTrustedProxy(direct, proxies);
   const forwarded = isProxy ? normalize(forwardedFor?.split(',').at(-1)?.trim() ?? '') : undefined;
   const address = forwarded ?? direct;
   return isIPv4(address) ? address : `${address.split(':', 4).join(':')}::/64`;
+}
+
+export function isTrustedProxy(peer: string | undefined, proxies: BlockList | undefined): boolean {
+  const address = normalize(peer ?? '');
+  return address !== undefined && proxies?.check(address, toFamily(address)) === true;
 }
 
 /** Returns an IPv4 address, or all eight groups of an IPv6 address. Some proxies add a port. */

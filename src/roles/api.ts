@@ -1,4 +1,5 @@
 import type { IssuerKeys } from '../auth/issuer-keys.ts';
+import { createPublicAccess } from '../auth/public-access.ts';
 import { createSignIn } from '../auth/sign-in.ts';
 import { type Config, sharedSettings } from '../config.ts';
 import { openSearch } from '../es/client.ts';
@@ -127,7 +128,7 @@ export async function runApi(
       hasOrgs: config.authOrgs === 'on',
     },
     authenticate,
-    publicAccess: publicOrg === undefined ? undefined : { org: publicOrg, trustedProxies },
+    publicAccess: publicOrg === undefined ? undefined : createPublicAccess(publicOrg, trustedProxies, logger),
     corsOrigins: config.corsOrigins,
     documentation: await readDocumentation({
       clientId: config.authDocsClientId,
