@@ -66,7 +66,8 @@ export interface Client {
  * @throws {Failure} `foreign-org` if that would be none, because a misspelt claim must not look like an empty store
  */
 export function toCaller({ hasOrgs }: Context, { org, orgFault, scopes, isAnonymous }: Principal): Caller {
-  const all = !isAnonymous && (!hasOrgs || scopes.has('plans:admin'));
+  if (isAnonymous) return { org, all: false, isAnonymous };
+  const all = !hasOrgs || scopes.has('plans:admin');
   if (!all && org === undefined)
     throw new Failure('foreign-org', orgFault ?? 'The token names no organization.');
   return { org, all };

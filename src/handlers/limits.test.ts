@@ -3,7 +3,7 @@ import { SharedLimit } from '../limits/shared-limit.ts';
 import type { Context } from './context.ts';
 import { acquireSlot } from './limits.ts';
 
-test('each organisation and each administrator has its own slots, until its client disconnects', () => {
+test('each organisation and each administrator has its own slots, which a disconnect does not free', () => {
   const exports = new SharedLimit({ maxPerCaller: 1, maxTotal: 3 });
   const context = { hasOrgs: true, limits: { exports } } as Context;
   const connection = new AbortController();
@@ -12,12 +12,14 @@ test('each organisation and each administrator has its own slots, until its clie
     return acquireSlot(context, 'exports', { principal, signal: connection.signal });
   };
   const failure = (code: string) => expect.objectContaining({ code, retryAfterS: 5 });
-  acquire('a', 'one');
+  const slot = acquire('a', 'one');
   expect(() => acquire('a', 'two')).toThrow(failure('too-many-requests'));
   acquire('a', 'two', 'plans:admin');
   acquire('b', 'one');
   expect(() => acquire('c', 'one')).toThrow(failure('unavailable'));
   connection.abort();
-  acquire('a', 'too late');
-  expect(exports.total).toBe(0);
+  expect(exports.total).toBe(3);
+  slot.dispose();
+  expect(() => acquire('a', 'too late')).toThrow('disconnected');
+  expect(exports.total).toBe(2);
 });

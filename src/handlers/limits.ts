@@ -1,4 +1,5 @@
 import type { Principal } from '../auth/principal.ts';
+import { disconnected } from '../lib/in-turns.ts';
 import { ownerOf } from '../limits/shared-limit.ts';
 import { type Client, type Context, type Limits, toCaller } from './context.ts';
 import { tooMany, tooManyInTotal } from './too-many.ts';
@@ -12,22 +13,22 @@ export function chargedTo(context: Context, principal: Principal): string {
 }
 
 /**
- * Takes a slot for the client, until it is disposed of or the connection ends.
+ * Takes a slot for the client, until it is disposed of. A client that disconnects does not free it, because its work
+ * may still be running.
  *
  * @throws {Failure} `too-many-requests` if the caller has reached its limit, and `unavailable` if all callers together
- * have reached theirs
+ * have reached theirs; also if the client is already gone
  */
 export function acquireSlot(
   context: Context,
   what: keyof Limits,
   { principal, signal }: Client,
 ): DisposableStack {
+  if (signal.aborted) throw disconnected();
   const limit = context.limits[what];
   const owner = chargedTo(context, principal);
   const slot = limit.acquire(owner);
   if (slot === 'caller') throw tooMany(what, limit.maxOf(owner), principal.isAnonymous);
   if (slot === 'total') throw tooManyInTotal(`open ${what}`);
-  if (signal.aborted) slot.dispose();
-  else signal.addEventListener('abort', () => slot.dispose(), { once: true });
   return slot;
 }

@@ -11,13 +11,16 @@ let line: Promise<void> = Promise.resolve();
  * Resolves after the requests that have arrived meanwhile, and after the calculations that were waiting.
  *
  * @param signal of the client's connection
- * @throws {Failure} if the client is gone, which ends the work without an unexpected error in the log
+ * @throws {Failure} if the client is gone
  */
 export async function nextTurn(signal?: AbortSignal): Promise<void> {
   line = line.then(() => setImmediate());
   await line;
-  if (signal?.aborted) throw new Failure('malformed-parameter', 'The client has disconnected.');
+  if (signal?.aborted) throw disconnected();
 }
+
+/** Ends the work for a client that is gone, without an unexpected error in the log. */
+export const disconnected = (): Failure => new Failure('malformed-parameter', 'The client has disconnected.');
 
 /** Runs a calculation that yields after each small step, and returns its result. Throws like `nextTurn`. */
 export async function inTurns<Result>(steps: Iterator<void, Result>, signal?: AbortSignal): Promise<Result> {

@@ -51,7 +51,9 @@ test('anonymous callers together hold at most a quarter, and nothing of their or
   const first = limit.open(at('192.0.2.1'));
   expect(first.grow(2)).toBe(true);
   expect(limit.exhausted(at('192.0.2.1'))).toBe('caller');
-  expect(limit.open(at('192.0.2.2')).grow(2)).toBe(true);
+  // The other half is for addresses that hold little.
+  expect(limit.open(at('192.0.2.2')).grow(2)).toBe(false);
+  for (const address of ['192.0.2.2', '192.0.2.4']) expect(limit.open(at(address)).grow(1)).toBe(true);
   expect(limit.exhausted(at('192.0.2.3'))).toBe('total');
   expect(limit.exhausted('o', 12)).toBeUndefined();
   first.release();

@@ -7,7 +7,7 @@ interface Caller {
 }
 
 /** Begins the key of every anonymous caller. */
-const anonymous = '\t';
+export const anonymous = '\t';
 
 /** Returns the key by which limits count a caller: its organisation, or its subject if it has none or is anonymous. */
 export function ownerOf({ org, issuer, subject, isAnonymous }: Caller): string {
@@ -28,7 +28,7 @@ export interface Bounds {
  * caller is a result of `ownerOf`.
  *
  * Anybody can be many anonymous callers. So together they get no more than one organization, and at most a quarter of
- * the total. Each of them gets half of that.
+ * the total. Each of them gets half of that, but only an eighth once half is in use, so that two cannot lock out the rest.
  */
 export class SharedLimit {
   readonly bounds: Bounds;
@@ -54,8 +54,13 @@ export class SharedLimit {
 
   /** Returns the limit that the caller would exceed by holding more; undefined if there is enough left. */
   exhausted(caller: string, amount = 1): 'caller' | 'total' | undefined {
-    if ((this.#held.get(caller) ?? 0) + amount > this.maxOf(caller)) return 'caller';
-    if (caller.startsWith(anonymous) && this.#anonymousTotal + amount > this.#maxAnonymous) return 'total';
+    const wanted = (this.#held.get(caller) ?? 0) + amount;
+    if (wanted > this.maxOf(caller)) return 'caller';
+    if (caller.startsWith(anonymous)) {
+      const isModest = wanted <= Math.ceil(this.#maxAnonymous / 8);
+      if (this.#anonymousTotal + amount > (isModest ? this.#maxAnonymous : this.maxOf(caller)))
+        return 'total';
+    }
     return this.#total + amount > this.bounds.maxTotal ? 'total' : undefined;
   }
 

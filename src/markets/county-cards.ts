@@ -1,7 +1,8 @@
-import { measureRateCard, type PlanCard, type RateCard, toPlanCard, toRateCard } from '../plan/rate-card.ts';
-import type { Change, Entry, Source } from './entry.ts';
-import { findPlans, maxCardBytes, maxCountyPlans, readPlans, tooManyPlans } from './find-plans.ts';
-import { isSoldIn, noYear } from './sale.ts';
+import { measureRateCard, type RateCard, toPlanCard, toRateCard } from '../plan/rate-card.ts';
+import type { Change } from './change.ts';
+import type { Entry, Source } from './entry.ts';
+import { findPlans, maxCardBytes, maxCountyPlans, readPlans, TooManyPlans } from './find-plans.ts';
+import { noYear } from './sale.ts';
 import type { SharedCards } from './shared-cards.ts';
 
 /** The rate cards of one county and year. */
@@ -9,7 +10,8 @@ export class CountyCards implements Entry {
   readonly #shared: SharedCards;
   readonly #county: string;
   readonly #planYear: number;
-  readonly #cards = new Map<string, RateCard>();
+  readonly plans = new Map<string, RateCard>();
+  readonly places: readonly string[];
   #list: readonly RateCard[] | undefined;
   #cardBytes = 0;
   bytes = 0;
@@ -17,13 +19,14 @@ export class CountyCards implements Entry {
   constructor(shared: SharedCards, county: string, planYear: number) {
     this.#shared = shared;
     this.#county = county;
+    this.places = [county];
     this.#planYear = planYear;
   }
 
   /** Returns the same list until a plan changes. */
   list(): readonly RateCard[] {
     this.#checkSize();
-    this.#list ??= [...this.#cards.values()];
+    this.#list ??= [...this.plans.values()];
     return this.#list;
   }
 
@@ -32,34 +35,32 @@ export class CountyCards implements Entry {
     await findPlans(source, this.#county, this.#planYear, (id) => {
       const card = this.#shared.get(id);
       if (card === undefined) unread.push(id);
-      else this.#set(id, card);
+      else this.#set(id, toRateCard(card, this.#county));
     });
     await readPlans(source, unread, (id, plan) => {
-      this.#set(id, plan && toPlanCard(plan));
+      this.#set(id, plan && toRateCard(toPlanCard(plan), this.#county));
       this.#checkSize();
     });
   }
 
   apply(change: Change): void {
-    this.#set(change.id, isSoldIn(change.sale, this.#county) ? change.card : undefined);
+    this.#set(change.id, change.rateCardIn(this.#county));
   }
 
   release(): void {
-    for (const id of this.#cards.keys()) this.#shared.release(id);
+    for (const id of this.plans.keys()) this.#shared.release(id);
   }
 
-  #set(id: string, plan: PlanCard | undefined): void {
-    const before = this.#cards.get(id);
+  #set(id: string, card: RateCard | undefined): void {
+    const before = this.plans.get(id);
     if (before !== undefined) {
-      this.#cards.delete(id);
+      this.plans.delete(id);
       this.#shared.release(id);
       this.#count(before, -1);
     }
-    if (plan === undefined || (plan.planYear ?? noYear) !== this.#planYear) return;
-    const card = toRateCard(plan, this.#county);
-    if (card === undefined) return;
-    this.#cards.set(id, card);
-    this.#shared.use(plan);
+    if (card === undefined || (card.plan.planYear ?? noYear) !== this.#planYear) return;
+    this.plans.set(id, card);
+    this.#shared.use(card.plan);
     this.#count(card, 1);
   }
 
@@ -70,6 +71,6 @@ export class CountyCards implements Entry {
   }
 
   #checkSize(): void {
-    if (this.#cards.size > maxCountyPlans || this.#cardBytes > maxCardBytes) throw tooManyPlans();
+    if (this.plans.size > maxCountyPlans || this.#cardBytes > maxCardBytes) throw new TooManyPlans();
   }
 }

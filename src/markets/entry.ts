@@ -1,7 +1,7 @@
 import type { Search } from '../es/client.ts';
-import type { PlanCard } from '../plan/rate-card.ts';
 import type { Store } from '../store/connection.ts';
-import type { Sale, Sales } from './sale.ts';
+import type { Change } from './change.ts';
+import type { Sales } from './sale.ts';
 
 export interface Engines {
   readonly store: Store;
@@ -17,21 +17,20 @@ export interface Source extends Engines {
   readonly changed: Set<string>;
   /** Remembers where the plans that the index may lack are sold, so that each is read once and not for every county. */
   readonly unindexed: Sales;
-}
-
-/** A plan that the tail has delivered. Both properties are undefined if it is sold nowhere. */
-export interface Change {
-  readonly id: string;
-  readonly sale: Sale | undefined;
-  readonly card: PlanCard | undefined;
+  /** Aborted when nobody waits for the load anymore. */
+  readonly signal: AbortSignal;
 }
 
 /** Something that is loaded once, and from then on kept current by the tail. */
 export interface Entry {
   /** An estimate of its memory, without shared plan cards; 0 if it is empty. Once loaded, only `apply` changes it. */
   readonly bytes: number;
+  /** `apply` gets the changes of plans that have one of these among their `Change.places`. */
+  readonly places: readonly string[];
+  /** It also gets those of the plans that the entry has, by id. */
+  readonly plans: Pick<ReadonlyMap<string, unknown>, 'has' | 'keys'>;
   load(source: Source): Promise<void>;
-  /** Is also called during the load. */
+  /** During the load, it gets every change. */
   apply(change: Change): void;
   /** Gives up what it shares with other entries. Requests that still hold the entry can read it. */
   release?(): void;

@@ -8,24 +8,28 @@ import { readPlan } from '../store/reads.ts';
 import type { Source } from './entry.ts';
 import { isSoldIn, noYear, toSale } from './sale.ts';
 
-/** Counts each variant. One search returns no more. */
+/** In one year, counting each variant. One search returns no more. */
 export const maxCountyPlans = 9_999;
+/** In all years together. A list sends their ids to Elasticsearch, which accepts 65,536 (`index.max_terms_count`). */
+export const maxPlansOfAllYears = 60_000;
 /** Bounds the memory that one load takes, whatever the size of the cache. */
 export const maxCardBytes = 128 * 1024 * 1024;
 /** Bounds the stored plans that a load holds in memory, and the time for which it keeps other requests waiting. */
 const batchSize = 16;
 
-export const tooManyPlans = (): Failure =>
-  new Failure(
-    'malformed-parameter',
-    'This county has too many plans to price at once. Specify one planYear and one org.',
-  );
+export class TooManyPlans extends Failure {
+  constructor() {
+    super(
+      'malformed-parameter',
+      'This county has too many plans to price at once. Specify one planYear and one org.',
+    );
+  }
+}
 
-/** Other requests may wait for a load, so none of them can cancel its search. */
-export const toBounds = ({ searchTimeoutMs }: Source): PageBounds => ({
+export const toBounds = ({ searchTimeoutMs, signal }: Source): PageBounds => ({
   limit: maxCountyPlans,
   timeoutMs: searchTimeoutMs,
-  signal: new AbortController().signal,
+  signal,
 });
 
 /**
@@ -45,12 +49,17 @@ export async function findPlans(
   const unread = [...ids].filter((id) => !unindexed.has(id));
   await readPlans(source, unread, (id, plan) => unindexed.set(id, toSale(plan)));
 
-  const bounds = toBounds(source);
-  const indexed = await findCountyPlans(search, { org, county, planYear: planYear || undefined }, bounds);
-  if (indexed.more) throw tooManyPlans();
-
+  const maxPlans = planYear ? maxCountyPlans : maxPlansOfAllYears;
   const years = new Map<string, number>();
-  for (const hit of indexed.items) years.set(hit.objectId, hit.planYear ?? noYear);
+  let after: string | undefined;
+  do {
+    const filter = { org, county, planYear: planYear || undefined, after };
+    const { items, more } = await findCountyPlans(search, filter, toBounds(source));
+    for (const hit of items) years.set(hit.objectId, hit.planYear ?? noYear);
+    if (years.size + Number(more) > maxPlans) throw new TooManyPlans();
+    after = more ? items.at(-1)?.objectId : undefined;
+  } while (after !== undefined);
+
   for (const id of ids) {
     const sale = unindexed.get(id);
     if (isSoldIn(sale, county)) years.set(id, sale.planYear);
@@ -59,18 +68,19 @@ export async function findPlans(
   for (const [id, year] of years) {
     if (changed.has(id) || (planYear !== undefined && year !== planYear)) years.delete(id);
   }
-  if (years.size > maxCountyPlans) throw tooManyPlans();
+  if (years.size > maxPlans) throw new TooManyPlans();
   for (const [id, year] of years) take(id, year);
 }
 
 /** Reads plans from Redis, apart from those in `source.changed`. A plan that is not stored is undefined. */
 export async function readPlans(
-  { store, org, changed }: Source,
+  { store, org, changed, signal }: Source,
   ids: readonly string[],
   take: (id: string, plan: Plan | undefined) => void,
 ): Promise<void> {
   const caller = { org, all: org === undefined };
   for (const batch of inGroups(ids, batchSize)) {
+    signal.throwIfAborted();
     const stored = await Promise.all(batch.map((id) => readPlan(store, caller, id)));
     for (const [index, id] of batch.entries()) {
       const body = stored[index]?.body;

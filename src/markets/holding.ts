@@ -1,14 +1,15 @@
-import { Failure } from '../lib/failure.ts';
-import type { Change, Engines, Entry } from './entry.ts';
+import type { Change } from './change.ts';
+import type { Engines, Entry } from './entry.ts';
+import { type Demand, LoadQueue, stillLoading } from './load-queue.ts';
 import { Sales } from './sale.ts';
 import { SharedCards } from './shared-cards.ts';
+import { Watchers } from './watchers.ts';
 
 /** Damage to the index is repaired without a change in the stream, so an entry that it has affected must not stay. */
 const lifetimeMs = 600_000;
-const maxWaitingLoads = 256;
 const maxAttempts = 3;
 const entryOverheadBytes = 1_024;
-/** Anybody can ask for counties and years without plans, and every change visits every entry. */
+/** Anybody can ask for counties and years without plans, which must not displace those with plans. */
 const maxEmptyEntries = 256;
 
 /** Each lane loads one entry at a time. A state takes a second or so, for which no county waits. */
@@ -23,6 +24,8 @@ interface Owner {
 interface Kept {
   readonly entry: Entry;
   readonly loadedMs: number;
+  /** Whether no signed-in caller has used it. */
+  isAnonymous: boolean;
 }
 
 interface Load {
@@ -39,8 +42,8 @@ export class Holding {
   readonly #owner: Owner;
   /** The least recently used comes first. */
   readonly #kept = new Map<string, Kept>();
-  readonly #waiting = new Map<string, Promise<Entry>>();
-  readonly #queues = new Map<Lane, Promise<unknown>>();
+  readonly #queues = { counties: new LoadQueue<Entry>(), states: new LoadQueue<Entry>() };
+  #watchers = new Watchers();
   readonly #loads = new Set<Load>();
   /** The sum of the kept entries, because every change of any organization asks for it. */
   #keptBytes = 0;
@@ -53,38 +56,29 @@ export class Holding {
   }
 
   get isIdle(): boolean {
-    return this.#kept.size === 0 && this.#waiting.size === 0;
+    return this.#kept.size === 0 && this.#queues.counties.isIdle && this.#queues.states.isIdle;
   }
 
   get bytes(): number {
-    return this.cards.bytes + this.#unindexed.bytes + this.#keptBytes;
+    return this.cards.bytes + this.#unindexed.bytes + this.#watchers.bytes + this.#keptBytes;
   }
 
-  find(key: string): Entry | undefined {
+  find(key: string, isAnonymous: boolean): Entry | undefined {
     const kept = this.#kept.get(key);
     if (kept === undefined) return undefined;
     this.#kept.delete(key);
     this.#kept.set(key, kept);
+    kept.isAnonymous &&= isAnonymous;
     return kept.entry;
   }
 
   /** Joins the load of this key, or queues one. Throws `Failure`. */
-  load(key: string, create: () => Entry, lane: Lane): Promise<Entry> {
-    const waiting = this.#waiting.get(key);
-    if (waiting !== undefined) return waiting;
-    if (this.#waiting.size >= maxWaitingLoads) return Promise.reject(stillLoading());
-    const loading = (this.#queues.get(lane) ?? Promise.resolve())
-      .then(() => this.#loadUntilCurrent(key, create))
-      .finally(() => {
-        this.#waiting.delete(key);
-        this.#owner.onLoaded();
-      });
-    this.#waiting.set(key, loading);
-    this.#queues.set(
-      lane,
-      loading.catch(() => {}),
-    );
-    return loading;
+  load(key: string, create: () => Entry, lane: Lane, waiter: Demand): Promise<Entry> {
+    const work = async (demand: Demand) =>
+      // A load of this key may have completed just as it was aborted.
+      this.find(key, demand.isAnonymous) ??
+      (await this.#loadUntilCurrent(key, create, demand).finally(() => this.#owner.onLoaded()));
+    return this.#queues[lane].run(key, work, waiter);
   }
 
   apply(change: Change): void {
@@ -93,16 +87,12 @@ export class Holding {
       changed.add(change.id);
       entry.apply(change);
     }
-    for (const { entry } of this.#kept.values()) {
-      const before = entry.bytes;
-      entry.apply(change);
-      this.#keptBytes += entry.bytes - before;
-    }
+    this.#keptBytes += this.#watchers.apply(change);
   }
 
-  /** Drops the least recently used entry, or else what only loads need. Returns whether that has freed anything. */
+  /** Drops an entry, or else what only loads need. Returns whether that has freed anything. */
   evict(): boolean {
-    const [key] = this.#kept.keys();
+    const key = findLeastNeeded(this.#kept);
     if (key !== undefined) this.#drop(key);
     else if (this.isIdle && this.#unindexed.bytes > 0) this.#unindexed = new Sales();
     else return false;
@@ -119,15 +109,18 @@ export class Holding {
     this.#unindexed = new Sales();
     // A change that threw may have been counted in part.
     this.#keptBytes = 0;
+    this.#watchers = new Watchers();
     for (const load of this.#loads) load.isStale = true;
   }
 
-  #keep(key: string, entry: Entry): void {
-    this.#kept.set(key, { entry, loadedMs: performance.now() });
+  #keep(key: string, entry: Entry, isAnonymous: boolean): void {
+    this.#kept.set(key, { entry, loadedMs: performance.now(), isAnonymous });
     this.#keptBytes += entryOverheadBytes + entry.bytes;
+    this.#watchers.add(entry);
     if (entry.bytes > 0) return;
     const empty = [...this.#kept].filter(([, kept]) => kept.entry.bytes === 0);
-    for (const [oldKey] of empty.slice(0, -maxEmptyEntries)) this.#drop(oldKey);
+    const surplus = empty.length > maxEmptyEntries ? findLeastNeeded(empty) : undefined;
+    if (surplus !== undefined) this.#drop(surplus);
   }
 
   #drop(key: string): void {
@@ -135,20 +128,22 @@ export class Holding {
     if (entry === undefined) return;
     entry.release?.();
     this.#kept.delete(key);
+    this.#watchers.delete(entry);
     this.#keptBytes -= entryOverheadBytes + entry.bytes;
   }
 
-  async #loadUntilCurrent(key: string, create: () => Entry): Promise<Entry> {
+  async #loadUntilCurrent(key: string, create: () => Entry, demand: Demand): Promise<Entry> {
+    const { signal } = demand;
     for (let attempt = 0; attempt < maxAttempts; attempt++) {
       const load: Load = { entry: create(), changed: new Set(), isStale: false };
       const { entry, changed } = load;
       this.#loads.add(load);
       try {
-        await entry.load({ ...this.#engines, org: this.#org, changed, unindexed: this.#unindexed });
+        await entry.load({ ...this.#engines, org: this.#org, changed, unindexed: this.#unindexed, signal });
         // What was read may be ahead of the tail, which would then take the entry back in time.
         await this.#owner.catchUp();
         if (load.isStale) continue;
-        this.#keep(key, entry);
+        this.#keep(key, entry, demand.isAnonymous);
         return entry;
       } finally {
         this.#loads.delete(load);
@@ -159,5 +154,12 @@ export class Holding {
   }
 }
 
-export const stillLoading = (): Failure =>
-  new Failure('unavailable', 'The plans are still being loaded. Retry.', { retryAfterS: 1 });
+/** Returns the key of the first entry that only anonymous callers have used, or else of the first. */
+function findLeastNeeded(entries: Iterable<readonly [string, Kept]>): string | undefined {
+  let first: string | undefined;
+  for (const [key, { isAnonymous }] of entries) {
+    if (isAnonymous) return key;
+    first ??= key;
+  }
+  return first;
+}

@@ -6,19 +6,24 @@ import type { MarketName } from '../store/markets.ts';
 import { CountyCards } from './county-cards.ts';
 import { CountyYears } from './county-years.ts';
 import type { Entry } from './entry.ts';
-import { type Holding, type Lane, stillLoading } from './holding.ts';
+import type { Holding, Lane } from './holding.ts';
 import { StateCrosswalk } from './state-crosswalk.ts';
 import { StateDeclaration } from './state-declaration.ts';
 import { StatePlans } from './state-plans.ts';
 import { StateZipCodes } from './state-zip-codes.ts';
 
-/** The first load after a large import reads every plan that is not indexed yet. It goes on after this time. */
-const maxLoadWaitMs = 20_000;
+/** The request that reads markets. */
+export interface Asker {
+  readonly principal: { readonly isAnonymous?: boolean };
+  /** Aborted when the connection ends. */
+  readonly signal: AbortSignal;
+}
 
 interface ReaderDeps {
   readonly holding: Holding;
   /** The number of the organization's last declaration. */
   readonly declarations: number;
+  readonly asker: Asker;
   readonly acquireSlot?: (() => Disposable) | undefined;
 }
 
@@ -76,19 +81,12 @@ export class MarketReader {
   }
 
   async #get<Kind extends Entry>(key: string, create: () => Kind, lane: Lane = 'counties'): Promise<Kind> {
+    const { holding, asker, acquireSlot } = this.#deps;
+    const { isAnonymous = false } = asker.principal;
     // The first word of a key determines the kind of its entry.
-    return (this.#deps.holding.find(key) ?? (await this.#load(key, create, lane))) as Kind;
-  }
-
-  async #load(key: string, create: () => Entry, lane: Lane): Promise<Entry> {
-    const { holding, acquireSlot } = this.#deps;
+    const kept = holding.find(key, isAnonymous);
+    if (kept !== undefined) return kept as Kind;
     using _slot = acquireSlot?.();
-    const late = Promise.withResolvers<never>();
-    const timer = setTimeout(() => late.reject(stillLoading()), maxLoadWaitMs);
-    try {
-      return await Promise.race([holding.load(key, create, lane), late.promise]);
-    } finally {
-      clearTimeout(timer);
-    }
+    return (await holding.load(key, create, lane, { signal: asker.signal, isAnonymous })) as Kind;
   }
 }

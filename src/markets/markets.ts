@@ -1,15 +1,13 @@
 import { Failure } from '../lib/failure.ts';
-import { type PlanCard, toPlanCard } from '../plan/rate-card.ts';
-import type { Plan } from '../plan/types.ts';
 import type { Follower } from '../store/cache/follower.ts';
 import type { Recent } from '../store/cache/recent.ts';
 import type { StreamEntry } from '../store/feed/stream.ts';
 import { type MarketState, readMarketState } from '../store/markets.ts';
 import { checkChangeToken } from '../store/reads.ts';
-import type { Change, Engines } from './entry.ts';
+import { Change } from './change.ts';
+import type { Engines } from './entry.ts';
 import { Holding } from './holding.ts';
-import { MarketReader } from './market-reader.ts';
-import { toSale } from './sale.ts';
+import { type Asker, MarketReader } from './market-reader.ts';
 
 /*
  * The markets that an API process keeps in memory.
@@ -67,10 +65,15 @@ export class Markets implements Follower {
   /**
    * Returns a reader whose answers include every write up to `token`.
    *
-   * @param acquireSlot is called while the reader waits for a load
+   * @param acquireSlot is called while the reader waits for a load, for a request that holds no slot yet
    * @throws {Failure} `unavailable`, or `malformed-parameter` for a token that no write has had
    */
-  async open(org: string, token: string | undefined, acquireSlot?: () => Disposable): Promise<MarketReader> {
+  async open(
+    org: string,
+    token: string | undefined,
+    asker: Asker,
+    acquireSlot?: () => Disposable,
+  ): Promise<MarketReader> {
     const tenant = this.#useTenant(org);
     let { state } = tenant;
     if (
@@ -82,14 +85,19 @@ export class Markets implements Follower {
       state = await this.#check(tenant);
       if (Number(token ?? 0) > state.number) await checkChangeToken(this.#engines.store, token);
     }
-    return new MarketReader({ holding: tenant.holding, declarations: state.declarations, acquireSlot });
+    return new MarketReader({
+      holding: tenant.holding,
+      declarations: state.declarations,
+      asker,
+      acquireSlot,
+    });
   }
 
   /** Returns a reader whose answers include every write so far, and so all that the index shows. Throws like `open`. */
-  async openLatest(org: string | undefined): Promise<MarketReader> {
+  async openLatest(org: string | undefined, asker: Asker): Promise<MarketReader> {
     const tenant = this.#useTenant(org);
     const { declarations } = await this.#check(tenant);
-    return new MarketReader({ holding: tenant.holding, declarations });
+    return new MarketReader({ holding: tenant.holding, declarations, asker });
   }
 
   /** Makes the next answer include a declaration that this process has written. */
@@ -119,7 +127,7 @@ export class Markets implements Follower {
       .filter((holding) => !holding.isIdle || holding.bytes > 0);
     if (holdings.length > 0) {
       try {
-        const change = toChange(entry);
+        const change = new Change(entry.plan, entry.body === undefined ? undefined : JSON.parse(entry.body));
         for (const holding of holdings) holding.apply(change);
       } catch (error) {
         // One damaged plan must not stop the tail, which the cache and the feed need, too.
@@ -215,17 +223,3 @@ const notCurrent = (): Failure =>
   new Failure('unavailable', 'A recent write that the response must include is not visible yet. Retry.', {
     retryAfterS: 1,
   });
-
-/** Makes the card only if a market needs it. */
-function toChange({ plan: id, body }: StreamEntry): Change {
-  const plan: Plan | undefined = body === undefined ? undefined : JSON.parse(body);
-  let card: PlanCard | undefined;
-  return {
-    id,
-    sale: toSale(plan),
-    get card() {
-      card ??= plan && toPlanCard(plan);
-      return card;
-    },
-  };
-}

@@ -1,7 +1,8 @@
+import { nextTurn } from '../lib/in-turns.ts';
 import { type Person, toHousehold } from '../plan/household.ts';
 import { appliesAt, monthlyPremium, type Place } from '../plan/premium.ts';
 import { toListedCosts } from '../plan/yearly-cost.ts';
-import { maxCountyPlans, tooManyPlans } from './find-plans.ts';
+import { maxPlansOfAllYears, TooManyPlans } from './find-plans.ts';
 import type { MarketReader } from './market-reader.ts';
 
 /** What a household pays: a month, or a year with little or much care. */
@@ -25,10 +26,11 @@ export async function priceCounty(
   planYears: readonly number[] | undefined,
 ): Promise<ReadonlyMap<string, Costs>> {
   const years = new Set(planYears ?? (await markets.years(place.county)));
-  if (years.size > maxYears) throw tooManyPlans();
+  if (years.size > maxYears) throw new TooManyPlans();
   const household = toHousehold(people);
   const priced = new Map<string, Costs>();
   for (const year of years) {
+    if (priced.size > 0) await nextTurn();
     for (const { plan, rates } of await markets.cards(place.county, year)) {
       if (people.length === 0) {
         if (rates.some((each) => appliesAt(each, place))) priced.set(plan.objectId, {});
@@ -38,7 +40,7 @@ export async function priceCounty(
       if (typeof premium !== 'number') continue;
       priced.set(plan.objectId, { premium, ...toListedCosts(plan, premium, people.length) });
     }
-    if (priced.size > maxCountyPlans) throw tooManyPlans();
+    if (priced.size > maxPlansOfAllYears) throw new TooManyPlans();
   }
   return priced;
 }

@@ -44,6 +44,10 @@ export class Sales {
     return this.#sales.has(id);
   }
 
+  keys(): MapIterator<string> {
+    return this.#sales.keys();
+  }
+
   get(id: string): Sale | undefined {
     return this.#sales.get(id);
   }

@@ -7,6 +7,8 @@ export class StateCrosswalk implements Entry {
   readonly #name: MarketName;
   rows: Crosswalk = new Map();
   bytes = 0;
+  readonly places = [];
+  readonly plans = new Map();
 
   constructor(name: MarketName) {
     this.#name = name;

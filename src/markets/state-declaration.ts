@@ -1,7 +1,8 @@
 import type { Declaration, Market } from '../plan/market.ts';
 import type { RateCard } from '../plan/rate-card.ts';
 import { type Declaration as Declared, type MarketName, readDeclaration } from '../store/markets.ts';
-import type { Change, Entry, Source } from './entry.ts';
+import type { Change } from './change.ts';
+import type { Entry, Source } from './entry.ts';
 import { readPlans } from './find-plans.ts';
 import { isSoldIn, Sales, toSale } from './sale.ts';
 
@@ -12,7 +13,8 @@ export class StateDeclaration implements Entry {
   #objectIds: ReadonlySet<string> = new Set();
   #declaredBytes = 0;
   /** The plans that are declared without counties. Each may be sold in only a part of the state. */
-  readonly #statewide = new Sales();
+  readonly plans = new Sales();
+  readonly places = [];
   #markets = new WeakMap<readonly RateCard[], Market>();
 
   constructor(name: MarketName) {
@@ -20,7 +22,7 @@ export class StateDeclaration implements Entry {
   }
 
   get bytes(): number {
-    return this.#declaredBytes + this.#statewide.bytes;
+    return this.#declaredBytes + this.plans.bytes;
   }
 
   toMarket(county: string, cards: readonly RateCard[]): Market {
@@ -42,15 +44,15 @@ export class StateDeclaration implements Entry {
     this.#declaredBytes = Object.keys(declared).length === 0 ? 0 : 4 * JSON.stringify(declared).length;
 
     const statewide = new Set(benchmarkPlans.flatMap((group) => (group.counties ? [] : group.objectIds)));
-    for (const id of statewide) this.#statewide.set(id, undefined);
+    for (const id of statewide) this.plans.set(id, undefined);
     // The changes so far were ignored, because it was not known yet which plans matter.
     source.changed.clear();
-    await readPlans(source, [...statewide], (id, plan) => this.#statewide.set(id, toSale(plan)));
+    await readPlans(source, [...statewide], (id, plan) => this.plans.set(id, toSale(plan)));
   }
 
   apply({ id, sale }: Change): void {
-    if (!this.#statewide.has(id)) return;
-    this.#statewide.set(id, sale);
+    if (!this.plans.has(id)) return;
+    this.plans.set(id, sale);
     this.#markets = new WeakMap();
   }
 
@@ -69,7 +71,7 @@ export class StateDeclaration implements Entry {
   }
 
   #isSoldElsewhere(id: string, county: string): boolean {
-    const sale = this.#statewide.get(id);
+    const sale = this.plans.get(id);
     return sale?.planYear === this.#name.planYear && !isSoldIn(sale, county);
   }
 }

@@ -3,7 +3,8 @@ import { Failure } from '../lib/failure.ts';
 import { variantLabels } from '../plan/id.ts';
 import { type PlanCard, toPlanCard } from '../plan/rate-card.ts';
 import { readUnindexed } from '../store/markets.ts';
-import type { Change, Entry, Source } from './entry.ts';
+import type { Change } from './change.ts';
+import type { Entry, Source } from './entry.ts';
 import { maxCardBytes, maxCountyPlans, readPlans, toBounds } from './find-plans.ts';
 import { isSoldInState, type Sale, toSale } from './sale.ts';
 
@@ -28,16 +29,18 @@ const tooManyPlans = (): Failure =>
  */
 export class StatePlans implements Entry {
   readonly #choice: StateChoice;
-  readonly #cards = new Map<string, PlanCard>();
+  readonly plans = new Map<string, PlanCard>();
+  readonly places: readonly string[];
   bytes = 0;
 
   constructor(choice: StateChoice) {
     this.#choice = choice;
+    this.places = [choice.fips, choice.state];
   }
 
   list(): PlanCard[] {
     this.#checkSize();
-    return [...this.#cards.values()];
+    return [...this.plans.values()];
   }
 
   /** Asks Redis before the index, for the same reason as `findPlans`. */
@@ -72,15 +75,15 @@ export class StatePlans implements Entry {
 
   #set(id: string, card: PlanCard | undefined, sale: Sale | undefined): void {
     const { state, planYear, variant } = this.#choice;
-    this.bytes -= this.#cards.get(id)?.bytes ?? 0;
-    this.#cards.delete(id);
+    this.bytes -= this.plans.get(id)?.bytes ?? 0;
+    this.plans.delete(id);
     if (card?.planYear !== planYear || (card.kind.variant ?? '01') !== variant) return;
     if (sale === undefined && card.state !== state) return;
-    this.#cards.set(id, card);
+    this.plans.set(id, card);
     this.bytes += card.bytes;
   }
 
   #checkSize(): void {
-    if (this.#cards.size > maxCountyPlans || this.bytes > maxCardBytes) throw tooManyPlans();
+    if (this.plans.size > maxCountyPlans || this.bytes > maxCardBytes) throw tooManyPlans();
   }
 }

@@ -7,6 +7,8 @@ export class StateZipCodes implements Entry {
   readonly #state: string;
   counties: ReadonlyMap<string, readonly string[]> = new Map();
   bytes = 0;
+  readonly places = [];
+  readonly plans = new Map();
 
   constructor(org: string, state: string) {
     this.#org = org;

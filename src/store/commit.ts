@@ -18,6 +18,7 @@ import { isMemoryTight, refreshMemory } from './memory.ts';
 export interface Caller {
   readonly org: string | undefined;
   readonly all: boolean;
+  readonly isAnonymous?: boolean;
 }
 
 interface Write {

@@ -1,12 +1,13 @@
 import { Failure } from '../lib/failure.ts';
 import { inGroups } from '../lib/groups.ts';
+import { anonymous } from '../limits/shared-limit.ts';
+import { Turns } from '../limits/turns.ts';
 import type { Caller } from './commit.ts';
 import type { Store } from './connection.ts';
 import { checkDurability, describeRefusal } from './durability.ts';
 import { mapRedisErrors } from './errors.ts';
 import { call } from './library.ts';
 import type { StoredPlan } from './stored-plan.ts';
-import { Turns } from './turns.ts';
 
 /** Maximum number of plans per call, because a call blocks Redis. */
 const pagePlans = 300;
@@ -42,7 +43,7 @@ export function mayRead(caller: Caller, org: string | null | undefined): boolean
 
 /**
  * Limits how many plans Redis reads for an organisation at a time: their bodies take memory there, and delay the answers
- * to all others on the same connection.
+ * to all others on the same connection. Anonymous callers have their own turns.
  */
 export const bodyReads = new Turns(16);
 
@@ -71,8 +72,9 @@ async function read(
   isObject: '1' | '',
 ): Promise<StoredPlan | undefined> {
   // The function returns an empty list, or these four strings.
-  const [plan, body = '', revision = '', org = ''] = (await bodyReads.run(caller.org ?? '', () =>
-    mapRedisErrors(call(store, 'read_plan', id, ...toCallerArgs(caller), isObject)),
+  const [plan, body = '', revision = '', org = ''] = (await bodyReads.run(
+    caller.isAnonymous ? anonymous : (caller.org ?? ''),
+    () => mapRedisErrors(call(store, 'read_plan', id, ...toCallerArgs(caller), isObject)),
   )) as string[];
   return plan === undefined ? undefined : { plan, body, revision, org };
 }

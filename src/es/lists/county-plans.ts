@@ -7,18 +7,22 @@ interface CountyFilter {
   readonly org: string | undefined;
   readonly county: string;
   readonly planYear: number | undefined;
+  /** The last id of the page before. */
+  readonly after: string | undefined;
 }
 
-/** Finds the plans that are sold anywhere in a county. Throws like `readHits`. */
+/** Finds the plans that are sold anywhere in a county, by id. Throws like `readHits`. */
 export async function findCountyPlans(
   search: Search,
-  { org, county, planYear }: CountyFilter,
+  { org, county, planYear, after }: CountyFilter,
   bounds: PageBounds,
 ): Promise<Page<{ readonly objectId: string; readonly planYear: number | undefined }>> {
   const filter = [...ofOrg(org), soldIn(county), ...(planYear === undefined ? [] : [{ term: { planYear } }])];
   const { items, more } = await readHits(search, bounds, {
     index: search.names.plans,
     query: { bool: { filter } },
+    sort: ['objectId'],
+    ...(after !== undefined && { search_after: [after] }),
     // Stored fields, even the id alone, would have to be decompressed for each hit.
     stored_fields: '_none_',
     docvalue_fields: ['objectId', 'planYear'],

@@ -9,11 +9,12 @@ import {
   isDivided,
   type PlanPageBounds,
 } from '../../es/lists/plans.ts';
+import { TooManyPlans } from '../../markets/find-plans.ts';
 import { type Cost, type Costs, costs, priceCounty } from '../../markets/price-county.ts';
 import type { Person } from '../../plan/household.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
 import type { Place } from '../../plan/premium.ts';
-import type { Context } from '../context.ts';
+import type { Client, Context } from '../context.ts';
 import { findPlansByCost } from './by-cost.ts';
 
 export type ListOrder = PlanOrder | Cost;
@@ -29,6 +30,7 @@ export interface Shopper {
 }
 
 interface ListRequest {
+  readonly client: Client;
   readonly filter: PlanFilter;
   readonly shopper: Shopper | undefined;
   readonly order: ListOrder;
@@ -50,7 +52,7 @@ export async function findPage(context: Context, request: ListRequest): Promise<
   const { search } = context;
   const { filter, shopper, order, page, counts } = request;
   const { after, ...bounds } = page;
-  const { priced, narrowed } = await narrow(context, filter, shopper, filter.planYear);
+  const { priced, narrowed } = await narrow(context, request, filter.planYear);
   const mayNeedZipCode = after === undefined && shopper !== undefined && shopper.place.zipCode === undefined;
   const [{ items, end, counted }, needsZipCode] = await Promise.all([
     isCost(order)
@@ -66,7 +68,7 @@ export async function findPage(context: Context, request: ListRequest): Promise<
     counted: {
       ...counted,
       ...(needsZipCode && { needsZipCode }),
-      ...(isEmpty && { unmatched: await explainEmpty(context, request) }),
+      ...(isEmpty && { unmatched: await explainEmpty(context, request, narrowed) }),
     },
   };
 }
@@ -74,23 +76,32 @@ export async function findPage(context: Context, request: ListRequest): Promise<
 /** Adds the shopper's conditions to a filter. */
 async function narrow(
   { markets }: Context,
-  filter: PlanFilter,
-  shopper: Shopper | undefined,
+  { client, filter, shopper }: ListRequest,
   planYears: readonly number[] | undefined,
 ): Promise<{ readonly priced: ReadonlyMap<string, Costs>; readonly narrowed: PlanFilter }> {
   if (shopper === undefined) return { priced: new Map(), narrowed: filter };
   const { place, people, premiumMax } = shopper;
-  const priced = await priceCounty(await markets.openLatest(filter.org), place, people, planYears);
+  const priced = await priceCounty(await markets.openLatest(filter.org, client), place, people, planYears);
   const county = [...priced.keys()];
   if (premiumMax === undefined) return { priced, narrowed: { ...filter, county } };
   const affordable = county.filter((id) => (priced.get(id)?.premium ?? 0) <= toCents(premiumMax));
   return { priced, narrowed: { ...filter, county, premiumMax: affordable } };
 }
 
-async function explainEmpty(context: Context, { filter, shopper, page }: ListRequest) {
-  // Each condition is tried alone, so the county counts with all its years.
-  const { narrowed } = await narrow(context, filter, shopper, undefined);
-  const unmatched = await findUnmatched(context.search, narrowed, page);
+async function explainEmpty(context: Context, request: ListRequest, narrowed: PlanFilter) {
+  const isOfShopper = (name: keyof PlanFilter) => name === 'county' || name === 'premiumMax';
+  let unmatched = await findUnmatched(context.search, narrowed, request.page);
+  // Each condition counts alone, so these may still match in another year.
+  if (request.filter.planYear !== undefined && unmatched.some(isOfShopper)) {
+    try {
+      const allYears = await narrow(context, request, undefined);
+      unmatched = await findUnmatched(context.search, allYears.narrowed, request.page);
+    } catch (error) {
+      // The list is right without this hint, and must not fail for years that nobody asked for.
+      if (!(error instanceof TooManyPlans)) throw error;
+      unmatched = unmatched.filter((name) => !isOfShopper(name));
+    }
+  }
   return unmatched.filter((name) => name !== 'premiumMax' || !unmatched.includes('county'));
 }
 

@@ -22,7 +22,7 @@ export const createGroupQuote: Handlers<Context>['createGroupQuote'] = async (re
   if (errors.length > 0) return refuse(errors);
 
   using _slot = acquireSlot(context, 'searches', request);
-  const reader = await context.markets.open(org, decodeChangeToken(headers['change-token']));
+  const reader = await context.markets.open(org, decodeChangeToken(headers['change-token']), request);
   const markets = new GroupMarkets(reader, org, body.planYear ?? Number(body.effectiveDate?.slice(0, 4)));
   if (body.kind === 'ichra') return await answer(await quoteIchra(body, markets, signal), signal);
   const place = await markets.locate(body);

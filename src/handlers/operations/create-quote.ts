@@ -1,3 +1,4 @@
+import { nextTurn } from '../../lib/in-turns.ts';
 import type { MarketReader } from '../../markets/market-reader.ts';
 import { noYear } from '../../markets/sale.ts';
 import { locate } from '../../places/locate.ts';
@@ -25,7 +26,9 @@ export const createQuote: Handlers<Context>['createQuote'] = async (request, con
   if (errors.length > 0) return refuse(errors);
 
   const token = decodeChangeToken(headers['change-token']);
-  const markets = await context.markets.open(org, token, () => acquireSlot(context, 'searches', request));
+  const markets = await context.markets.open(org, token, request, () =>
+    acquireSlot(context, 'searches', request),
+  );
   const place = await locate(body, toAtlas(markets, org));
   if (place.kind !== 'found') return askForPlace(place);
 
@@ -44,6 +47,8 @@ export const createQuote: Handlers<Context>['createQuote'] = async (request, con
   const previousPlans = body.include?.includes('previousPlans')
     ? listPreviousPlans(body, await readBefore())
     : undefined;
+  // However many visitors ask at once, signed-in callers wait for at most one of their quotes.
+  if (principal.isAnonymous) await nextTurn(request.signal);
   // The types differ only in properties that are undefined, which JSON leaves out.
   const answer = { ...quote(body, market, place), renewal, previousPlans } as components['schemas']['Quote'];
   return { status: 200, headers: { 'cache-control': 'no-store' }, body: answer };

@@ -64,12 +64,14 @@ export const exportPlans: Handlers<Context>['exportPlans'] = async (request, con
     return hold(`${lines.join('\n')}\n${mark()}`);
   };
   let stalled: ReturnType<typeof setTimeout> | undefined;
+  let reading: Promise<string | undefined> | undefined;
   const body = new ReadableStream<Uint8Array<ArrayBuffer>>(
     {
       async pull(controller) {
         clearTimeout(stalled);
         try {
-          const page = await nextPage();
+          reading = nextPage();
+          const page = await reading;
           controller.enqueue(encoder.encode(page ?? held + mark({ complete: true })));
           if (page !== undefined) {
             stalled = setTimeout(() => {
@@ -92,8 +94,9 @@ export const exportPlans: Handlers<Context>['exportPlans'] = async (request, con
         slot.dispose();
         controller.close();
       },
-      cancel() {
+      async cancel() {
         clearTimeout(stalled);
+        await reading?.catch(() => {});
         slot.dispose();
       },
     },

@@ -3,7 +3,7 @@ import { findCensusCounties } from '../../places/locate.ts';
 import { matchPlaces, readZipCode } from '../../places/match-places.ts';
 import { loadZipCodes } from '../../places/zip-codes.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
-import { type Context, toCaller } from '../context.ts';
+import { type Client, type Context, toCaller } from '../context.ts';
 import { acquireSlot } from '../limits.ts';
 import { toAtlas } from '../quoting.ts';
 import { decodeChangeToken } from '../revision-names.ts';
@@ -20,7 +20,7 @@ export const findPlaces: Handlers<Context>['findPlaces'] = async (request, conte
   const zipCodes = await loadZipCodes();
   const org = caller.all ? undefined : caller.org;
   const bounds = { timeoutMs: context.searchTimeoutMs, signal };
-  const censusCounties = await readCensusCounties(context, caller.org, readZipCode(query.q));
+  const censusCounties = await readCensusCounties(context, request, caller.org, readZipCode(query.q));
   const places = matchPlaces(zipCodes, query.q, censusCounties).slice(0, maxCandidates);
   const years = await findCountyYears(
     context.search,
@@ -37,9 +37,10 @@ export const findPlaces: Handlers<Context>['findPlaces'] = async (request, conte
 
 async function readCensusCounties(
   { markets }: Context,
+  client: Client,
   org: string | undefined,
   zipCode: string | undefined,
 ) {
   if (org === undefined || zipCode === undefined) return [];
-  return findCensusCounties(toAtlas(await markets.openLatest(org), org), zipCode);
+  return findCensusCounties(toAtlas(await markets.openLatest(org, client), org), zipCode);
 }

@@ -39,6 +39,7 @@ export const listPlans: Handlers<Context>['listPlans'] = async (request, context
   const counts = { total: include.includes('total'), facets };
   const page = { after, limit, timeoutMs: context.searchTimeoutMs, signal };
   const { items, end, counted } = await findPage(context, {
+    client: request,
     filter: { ...visible, org },
     shopper,
     order: sort,

@@ -29,7 +29,7 @@ export const listPositions: Handlers<Context>['listPositions'] = async (request,
     throw malformed('Individual rates hold for the whole year. Remove quarter, or add market=small-group.');
 
   using _slot = acquireSlot(context, 'searches', request);
-  const markets = await context.markets.open(org, decodeChangeToken(headers['change-token']));
+  const markets = await context.markets.open(org, decodeChangeToken(headers['change-token']), request);
   const name = { org, state, planYear };
   const current = await markets.stateMarket(name, fips, exchange);
   const previous = await markets.stateMarket({ ...name, planYear: planYear - 1 }, fips, exchange);
