@@ -426,6 +426,8 @@ paths:
         - $ref: '#/components/parameters/ChangeToken'
       requestBody:
         required: true
+        description: At most 384 KiB.
+        x-max-bytes: 393216
         content:
           application/json:
             schema: { $ref: '#/components/schemas/QuoteRequest' }

@@ -89,17 +89,18 @@ function open(port: number, org: string, framing: string, part: string): Connect
 }
 
 const announced = `Content-Length: ${bodyBytes}`;
+const nearlyAll = ' '.repeat(bodyBytes - 1);
 const chunked = 'Transfer-Encoding: chunked';
 const chunk = (bytes: number) => `${bytes.toString(16)}\r\n${' '.repeat(bytes)}\r\n`;
 
 describe('unfinished bodies', () => {
   test.each([
-    ['announced', announced, ''],
-    ['chunked', chunked, chunk(bodyBytes)],
+    ['announced', announced, nearlyAll],
+    ['chunked', chunked, chunk(nearlyAll.length)],
   ])('of one organisation are limited without affecting others: %s', async (_how, framing, part) => {
     const { port, post, bodies } = serve(10_000);
     const connections = Array.from({ length: 4 }, () => open(port, 'a', framing, part));
-    await until('four bodies are in flight', 20_000, async () => bodies.total === 40_000);
+    await until('four bodies are in flight', 20_000, async () => bodies.total === 4 * nearlyAll.length);
 
     const rejected = await post('a');
     expect(rejected.status).toBe(503);
@@ -115,9 +116,9 @@ describe('unfinished bodies', () => {
   test('of all organisations are limited in total', async () => {
     const { port, post, bodies } = serve(10_000);
     for (const org of ['a', 'b', 'c', 'd', 'e']) {
-      for (let each = 0; each < 2; each += 1) open(port, org, announced, '');
+      for (let each = 0; each < 2; each += 1) open(port, org, announced, nearlyAll);
     }
-    await until('ten bodies are in flight', 20_000, async () => bodies.total === 100_000);
+    await until('ten bodies are in flight', 20_000, async () => bodies.total === 10 * nearlyAll.length);
     expect((await post('f')).status).toBe(503);
   });
 
@@ -152,8 +153,8 @@ test('limits the bodies of unverified callers together', async () => {
   expect((await post('?4')).status).toBe(503);
   expect((await post('a')).status).toBe(201);
   release();
-  await until('each body counts for its caller', 20_000, async () => (await post('?5')).status === 201);
-  expect(bodies.total).toBe(40_000);
+  await until('only bytes that have arrived count', 20_000, async () => bodies.total === 0);
+  expect((await post('?5')).status).toBe(201);
 });
 
 test('counts a body until its request is answered', async () => {

@@ -1,5 +1,6 @@
 import type { Config } from '../config.ts';
 import { SharedLimit } from '../limits/shared-limit.ts';
+import { BodyScreen } from './body-screen.ts';
 import { Deadlines } from './deadlines.ts';
 
 /** Limits for the bodies of requests. */
@@ -10,6 +11,7 @@ export interface RequestLimits {
   readonly bodies: SharedLimit;
   /** How long a body may take to arrive. */
   readonly bodyDeadlines: Deadlines;
+  readonly bodyScreen: BodyScreen;
 }
 
 export function createRequestLimits({
@@ -22,5 +24,6 @@ export function createRequestLimits({
     bodyBytes,
     bodies: new SharedLimit({ maxTotal: bodiesBytes, maxPerCaller: orgBodiesBytes }),
     bodyDeadlines: new Deadlines(bodyTimeoutMs),
+    bodyScreen: new BodyScreen(),
   };
 }

@@ -1,8 +1,8 @@
-import { type JsonMessages, parseJson } from '../json/parse.ts';
 import { nextTurn } from '../lib/in-turns.ts';
-import { ownerOf, type Reservation } from '../limits/shared-limit.ts';
+import { anonymous, ownerOf, type Reservation } from '../limits/shared-limit.ts';
 import { HttpProblemError } from './answer.ts';
 import type { RequestLimits } from './body-limits.ts';
+import { judgeBody, type Refusal } from './body-verdict.ts';
 import type { Call } from './call.ts';
 import type { Deadlines } from './deadlines.ts';
 import type { Check, Fault } from './generated/validators.js';
@@ -24,8 +24,13 @@ export interface RequestBody {
  */
 export type FurtherFaults = (body: unknown, params: Readonly<Record<string, unknown>>) => readonly Fault[];
 
-/** Other requests get a turn before a larger body is parsed, and before it is validated. */
-const maxBytesInOneTurn = 256 * 1024;
+/** A larger body is judged on another thread. Anonymous callers can be many, so theirs may take less of this one. */
+const maxUnscreenedBytes = { signedIn: 128 * 1024, anonymous: 8 * 1024 };
+
+/** A body up to this size is charged when it is announced, and read in one piece, which is faster. */
+const maxPrepaidBytes = 4 * 1024;
+
+const utf8 = new TextDecoder();
 
 /** Callers that are not authenticated yet share the budget of one organisation. */
 const unknownOwner = '';
@@ -60,10 +65,11 @@ export async function readRequestBody(
   { content, maxBytes, bulk }: RequestBody,
   request: Request,
   limits: RequestLimits,
-  furtherFaults: FurtherFaults = () => [],
+  furtherFaults: FurtherFaults | undefined,
 ): Promise<void> {
   const { mediaType = '', principal } = call;
-  const reservation = limits.bodies.open(principal === undefined ? unknownOwner : ownerOf(principal));
+  const owner = principal === undefined ? unknownOwner : ownerOf(principal);
+  const reservation = limits.bodies.open(owner);
   const check = content[mediaType];
   let value: unknown;
   if (check === undefined) value = request.body ?? new Blob().stream();
@@ -71,14 +77,17 @@ export async function readRequestBody(
     try {
       const hint = bulk && `To send more than one, use ${bulk} with one per line (application/x-ndjson).`;
       const bytes = await readBytes(request, maxBytes ?? limits.bodyBytes, limits.bodyDeadlines, reservation);
-      const isLarge = bytes.length > maxBytesInOneTurn;
-      if (isLarge) await nextTurn();
-      const parsed = parseJson(bytes, jsonMessages(hint));
-      if ('detail' in parsed) throw malformed(parsed.detail);
-      value = parsed.value;
-      if (isLarge) await nextTurn();
-      const faults = check(value);
-      if (faults.length > 0) throw invalid(value, faults, furtherFaults(value, call.params), hint);
+      const isAnonymous = principal?.isAnonymous === true;
+      const parse = (): unknown => JSON.parse(utf8.decode(bytes));
+      let verdict: ReturnType<typeof judgeBody>;
+      if (bytes.length > maxUnscreenedBytes[isAnonymous ? 'anonymous' : 'signedIn']) {
+        const line = isAnonymous ? anonymous : owner;
+        const refusal = await limits.bodyScreen.findRefusal({ bytes, check, hint }, line, request.signal);
+        verdict = refusal ?? { value: parse() };
+        await nextTurn();
+      } else verdict = judgeBody(bytes, check, hint);
+      if (!('value' in verdict)) throw toProblem(verdict, () => furtherFaults?.(parse(), call.params) ?? []);
+      value = verdict.value;
     } catch (error) {
       reservation.release();
       throw error;
@@ -88,28 +97,17 @@ export async function readRequestBody(
   call.body = Object.keys(content).length === 1 ? value : { type: mediaType, value };
 }
 
-function invalid(
-  value: unknown,
-  faults: readonly Fault[],
-  further: readonly Fault[],
-  hint: string | undefined,
-): HttpProblemError {
-  const [first, ...others] = faults;
-  const isList =
-    Array.isArray(value) &&
-    others.length === 0 &&
-    first?.pointer === '' &&
-    first.detail.startsWith('must be ');
-  const list = hint === undefined ? 'The body is a list.' : `The body is a list. ${hint}`;
-  const detail = isList ? list : 'Fix the problems listed in `errors`.';
-  return new HttpProblemError('invalid-body', { detail, errors: [...faults, ...further] });
+function toProblem(refusal: Refusal, findFurther: () => readonly Fault[]): HttpProblemError {
+  if ('malformed' in refusal) return malformed(refusal.malformed);
+  const errors = [...refusal.faults, ...findFurther()];
+  return new HttpProblemError('invalid-body', { detail: refusal.detail, errors });
 }
 
 /**
  * Returns the whole body, chunked or not. After a rejection Bun reads and drops the rest, so the client gets its answer
  * and can reuse the connection; after a 408 the connection is closed.
  *
- * @param reservation grows by the announced length, or else by the bytes that arrive
+ * @param reservation grows by the bytes that arrive, so that merely announcing a large body takes nothing from others
  * @throws {HttpProblemError} 413 as soon as it is, or is announced to be, longer than `bodyBytes`; 503 if too many
  * bytes are in flight; 408 if it does not arrive in time; 400 if the client disconnects
  */
@@ -121,11 +119,17 @@ async function readBytes(
 ): Promise<Uint8Array> {
   const announced = announcedBytes(request.headers);
   if (announced !== undefined && announced > bodyBytes) throw tooLarge(bodyBytes);
-  if (announced !== undefined) reserve(reservation, announced);
+  const isPrepaid = announced !== undefined && announced <= maxPrepaidBytes;
+  if (isPrepaid) reserve(reservation, announced);
   else if (request.body === null) return new Uint8Array();
   try {
-    if (announced !== undefined) return new Uint8Array(await inTime(request.arrayBuffer(), bodyDeadlines));
-    return await inTime(readCounted(request.body, bodyBytes, reservation), bodyDeadlines);
+    if (isPrepaid) return new Uint8Array(await inTime(request.arrayBuffer(), bodyDeadlines));
+    const reading = readCounted(request.body, bodyBytes, reservation);
+    return await inTime(reading, bodyDeadlines).catch((error: unknown) => {
+      // After a timeout, bytes may still arrive until the connection is closed.
+      void Promise.allSettled([reading]).then(() => reservation.release());
+      throw error;
+    });
   } catch (error) {
     if (error instanceof HttpProblemError || !request.signal.aborted) throw error;
     // The client is gone. This problem only keeps the disconnect from being logged as an unexpected error.
@@ -180,20 +184,4 @@ function tooLarge(maxBytes: number): HttpProblemError {
 
 function malformed(detail: string): HttpProblemError {
   return new HttpProblemError('malformed-body', { detail });
-}
-
-/** @param hint for a client that sends several values; undefined for none */
-function jsonMessages(hint: string | undefined): JsonMessages {
-  return {
-    notUtf8: 'The body is not valid UTF-8 (RFC 8259 §8.1).',
-    invalid(fault, text) {
-      if (text === '') return 'The body is empty. Send JSON (RFC 8259).';
-      if (fault === undefined) return 'The body is not valid JSON (RFC 8259).';
-      const { line, column, problem, isAfterValue } = fault;
-      const more = isAfterValue && hint !== undefined ? ` ${hint}` : '';
-      return `The body is not valid JSON (RFC 8259): at line ${line}, column ${column}, ${problem}.${more}`;
-    },
-    ambiguous: ({ line, column, problem }) =>
-      `The body is ambiguous: at line ${line}, column ${column}, ${problem}. Remove one of them.`,
-  };
 }

@@ -103,7 +103,7 @@ export function createRoutes<Context>(
       parameters: [
         { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
       ],
-      requestBody: { content: { 'application/json': checks.checkQuoteRequest }, bulk: 'POST /v1/imports' },
+      requestBody: { content: { 'application/json': checks.checkQuoteRequest }, maxBytes: 393216, bulk: 'POST /v1/imports' },
       parse: 'none',
     })
     .all('/v1/quotes', () => undefined, {

@@ -4092,6 +4092,7 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
+        /** @description At most 384 KiB. */
         requestBody: {
             content: {
                 "application/json": components["schemas"]["QuoteRequest"];

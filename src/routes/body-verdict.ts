@@ -1,0 +1,42 @@
+import { type JsonMessages, parseJson } from '../json/parse.ts';
+import type { Check, Fault } from './generated/validators.js';
+
+/** Why a body is refused: it is not JSON, or its schema rejects it. */
+export type Refusal =
+  | { readonly malformed: string }
+  | { readonly detail: string; readonly faults: readonly Fault[] };
+
+/** @param hint for a client that sends several values; undefined for none */
+export function judgeBody(
+  bytes: Uint8Array,
+  check: Check,
+  hint: string | undefined,
+): { readonly value: unknown } | Refusal {
+  const parsed = parseJson(bytes, jsonMessages(hint));
+  if ('detail' in parsed) return { malformed: parsed.detail };
+  const faults = check(parsed.value);
+  const [first, ...others] = faults;
+  if (first === undefined) return parsed;
+  const isList =
+    Array.isArray(parsed.value) &&
+    others.length === 0 &&
+    first.pointer === '' &&
+    first.detail.startsWith('must be ');
+  const list = hint === undefined ? 'The body is a list.' : `The body is a list. ${hint}`;
+  return { detail: isList ? list : 'Fix the problems listed in `errors`.', faults };
+}
+
+function jsonMessages(hint: string | undefined): JsonMessages {
+  return {
+    notUtf8: 'The body is not valid UTF-8 (RFC 8259 §8.1).',
+    invalid(fault, text) {
+      if (text === '') return 'The body is empty. Send JSON (RFC 8259).';
+      if (fault === undefined) return 'The body is not valid JSON (RFC 8259).';
+      const { line, column, problem, isAfterValue } = fault;
+      const more = isAfterValue && hint !== undefined ? ` ${hint}` : '';
+      return `The body is not valid JSON (RFC 8259): at line ${line}, column ${column}, ${problem}.${more}`;
+    },
+    ambiguous: ({ line, column, problem }) =>
+      `The body is ambiguous: at line ${line}, column ${column}, ${problem}. Remove one of them.`,
+  };
+}
