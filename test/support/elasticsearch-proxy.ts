@@ -55,6 +55,23 @@ export function failSearches(): FailingProxy {
   return startProxy(async () => respond(503, { error: 'no shard' }, true), /\/_search$/);
 }
 
+/** Records all searches. After `hold`, those that match wait until the function that it returns is called. */
+export function holdSearches(pattern: RegExp) {
+  const searches: string[] = [];
+  let gate = Promise.resolve();
+  const { url } = startProxy(async (body) => {
+    searches.push(body.toString());
+    if (pattern.test(body.toString())) await gate;
+    return undefined;
+  }, /\/_search$/);
+  const hold = () => {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    gate = promise;
+    return resolve;
+  };
+  return { url, searches, hold };
+}
+
 /**
  * @param disturb returns the response to a disturbed request; undefined to forward it
  * @param disturbed paths of these requests
