@@ -9,6 +9,7 @@ import { growthBench } from './imports.ts';
 import { quotesBench } from './quotes.ts';
 import { requestBenches } from './requests.ts';
 import { searchBench } from './search.ts';
+import { stallsBench } from './stalls.ts';
 
 /** All benchmarks, in the order in which they run. */
 export const benches: readonly Bench[] = [
@@ -19,6 +20,7 @@ export const benches: readonly Bench[] = [
   dayBench,
   federalBench,
   quotesBench,
+  stallsBench,
   countryBench,
   growthBench,
   fetchBench,
