@@ -10,6 +10,7 @@ import type { Names } from '../src/names.ts';
 import type { MarketDeclaration, Plan } from '../src/plan/types.ts';
 import { openFiles } from '../src/plan-files/layouts.ts';
 import { describe } from '../src/plan-files/sheets/unreadable.ts';
+import { mergeStated } from '../src/plan-files/stated-plan.ts';
 import plan from '../test/fixtures/plan.json' with { type: 'json' };
 import {
   exampleCrosswalk,
@@ -40,7 +41,7 @@ async function readTablePlans({ instance, token }: Pick<MainJobDeps, 'instance' 
   for await (const item of opened.read({ org: readClaim(token, 'org') })) {
     if (item.kind === 'cell') throw new CliError(describe(item.cell));
     if (item.kind !== 'plan') continue;
-    const { plan: converted, cells } = item.plan.convert();
+    const { plan: converted, cells } = mergeStated(item.plan);
     if (cells[0] !== undefined) throw new CliError(describe(cells[0]));
     if (converted !== undefined) plans.push(converted);
   }

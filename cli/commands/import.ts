@@ -26,15 +26,19 @@ export const importPlans = defineCommand(
       replace: { text: 'Replace existing plans that differ. Without it, they are rejected.' },
       org: { value: 'ORG', text: 'Organization of the plans in a table. Default: from the token.' },
       state: { value: 'STATE', text: 'Import only these states from tables, such as TX or TX,OK.' },
-      extract: { text: 'The CMS files are only part of a market: do not base tax credits on them.' },
+      extract: {
+        text: 'The CMS files are only part of a market: withdraw no plans, and do not base tax credits on them.',
+      },
       'whole-market': {
         text: 'The table or JSON file has all plans of its states and years: base tax credits on it.',
       },
       out: { value: 'FILE', text: 'Only write the plans to this file, one per line (NDJSON).' },
       'dry-run': { text: 'Only show what --replace would create and change.' },
-      overwrite: { text: 'With --replace and a table, also update plans that someone else has changed.' },
+      overwrite: {
+        text: 'With --replace, also update plans that someone else has changed, and undo edits to CMS plans.',
+      },
       'remove-missing': {
-        text: 'With --replace and a table, remove the services and rates that it does not list.',
+        text: 'With --replace, remove the services and rates that a table lacks, and the insurers that CMS files lack.',
       },
       'confirm-values': { text: 'Import values that were flagged as implausible, such as a rate of 0.' },
       strict: { text: 'Import nothing if a table has an unreadable cell.' },

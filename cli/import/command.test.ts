@@ -88,7 +88,7 @@ const api = Bun.serve({
       const found = revisions.find((each) => each.revision === Number(revision));
       if (found === undefined) return Response.json({}, { status: 404 });
       return new Response(
-        `{"operation":"${toOperation(found)}","actor":"${found.actor}","plan":${found.body}}`,
+        `{"revision":${revision},"operation":"${toOperation(found)}","actor":"${found.actor}","plan":${found.body}}`,
       );
     }
     const lines = readLines(new Blob([await request.arrayBuffer()]).stream().getReader(), 100_000);

@@ -1,6 +1,7 @@
 import { CliError } from '../../local/cli-error.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import type { StoredPlans } from '../../src/plan-files/decide.ts';
+import type { StoredPlans } from '../../src/plan-files/decision.ts';
+import { isFromCms } from '../../src/plan-files/imported-plan.ts';
 import type { StoredPlan } from '../../src/plan-files/layout.ts';
 import { Revisions } from '../../src/plan-files/revisions.ts';
 import type { components } from '../../src/routes/generated/types.ts';
@@ -63,6 +64,12 @@ export class ExportedPlans implements StoredPlans {
   async findAny(objectIds: readonly string[]) {
     const plans = await this.#load();
     return objectIds.find((objectId) => plans.has(objectId));
+  }
+
+  async listCmsPlans(state: string, planYear: number) {
+    return [...(await this.#load()).values()].flatMap(({ summary }) =>
+      summary?.state === state && summary.planYear === planYear && isFromCms(summary) ? summary.objectId : [],
+    );
   }
 
   async *list(): AsyncGenerator<StoredPlan> {

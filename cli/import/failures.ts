@@ -65,6 +65,8 @@ export class Failures {
 
 /** Says why a plan of a table was refused. */
 function explainPlan(line: string, problem: Answer['problem'] = {}): string {
+  const { delete: deleted } = JSON.parse(line) as { readonly delete?: string };
+  if (deleted !== undefined) return `${deleted} was not withdrawn: ${explain(problem)}`;
   const { plan } = parsePlan(line);
   const [{ pointer, detail } = {}] = problem.errors ?? [];
   const [, index] = /^\/benefits\/(\d+)/.exec(pointer ?? '') ?? [];

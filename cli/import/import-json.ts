@@ -2,7 +2,12 @@ import { CliError } from '../../local/cli-error.ts';
 import { unlessAborted } from '../../local/interrupt.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
-import { type Declaration, Declarations, toWithdrawal } from '../../src/plan-files/declarations.ts';
+import {
+  type Declaration,
+  Declarations,
+  findMarket,
+  toWithdrawal,
+} from '../../src/plan-files/declarations.ts';
 import { Declarer } from './declarer.ts';
 import { ExportedPlans } from './exported-plans.ts';
 import { writeLines } from './lines.ts';
@@ -63,7 +68,8 @@ async function readMarkets(
     if ('problem' in line) throw refuse(`Line ${number}: ${line.problem}`);
     isStored &&= line.plan !== undefined && (await stored.find(line.objectId, line.plan))?.isSame === true;
     if (line.plan === undefined) continue;
-    if (declarations.addPlan(line.plan) === undefined && countsTowardBenchmark(findKind(line.plan)))
+    declarations.addPlan(line.plan);
+    if (findMarket(line.plan) === undefined && countsTowardBenchmark(findKind(line.plan)))
       throw refuse(`Line ${number}: The plan has no state or planYear.`);
   }
   if (file.isCut) throw refuse('It is an incomplete export.');

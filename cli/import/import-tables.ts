@@ -3,7 +3,7 @@ import { unlessAborted } from '../../local/interrupt.ts';
 import { readClaim } from '../../local/token.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
-import type { Decision, Rules } from '../../src/plan-files/decide.ts';
+import type { Decision, Rules } from '../../src/plan-files/decision.ts';
 import type { PlanFiles } from '../../src/plan-files/layouts.ts';
 import { readSteps, type Step, type StepOptions } from '../../src/plan-files/steps.ts';
 import { Declarer } from './declarer.ts';
@@ -54,7 +54,13 @@ export async function importTables(
       code = await unlessAborted(signal, printComparisons(compareSteps(read()), stored));
     } else {
       const conversion = JSON.stringify([org, [...(states ?? [])], reading.isConfirmed, reading.rules]);
-      code = await send(read(), { conversion, total: () => total }, paths, options, bar);
+      code = await send(
+        read(),
+        { conversion, reason: files.reason, total: () => total },
+        paths,
+        options,
+        bar,
+      );
     }
   } finally {
     report.end();

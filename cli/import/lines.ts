@@ -3,7 +3,7 @@ import { pipeline } from 'node:stream/promises';
 import { setImmediate } from 'node:timers/promises';
 import { CliError } from '../../local/cli-error.ts';
 import type { Line } from '../../src/json/lines.ts';
-import { type Decision, isWritten } from '../../src/plan-files/decide.ts';
+import { type Decision, isWritten } from '../../src/plan-files/decision.ts';
 import { writeWhole } from '../write-whole.ts';
 import { toText } from './plan-text.ts';
 import { endLine, type ImportLine, maxLineBytes } from './sender.ts';
@@ -23,6 +23,8 @@ export async function* toLines(
     end++;
     // Positions can shift between runs, so whatever is known to differ from the store is never skipped.
     const isDue = end > 0 || (revision !== undefined && isWritten(decision));
+    if (kind === 'deleted')
+      yield { number: end, bytes: Buffer.from(JSON.stringify({ revision, delete: objectId })), end };
     if (plan === undefined || !isDue) continue;
     if (kind === 'unchanged' && revision !== undefined) {
       const answer = { objectId, status: 200, etag: `"${revision}"`, outcome: kind };

@@ -1,5 +1,5 @@
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
-import type { Decision, Note } from '../../src/plan-files/decide.ts';
+import type { Decision, Note } from '../../src/plan-files/decision.ts';
 import type { Step } from '../../src/plan-files/steps.ts';
 import { UnreadableCells } from './unreadable-cells.ts';
 
@@ -8,6 +8,9 @@ const remedies = {
   overwrite: 'To import it anyway, add --overwrite',
   'remove-missing': 'To remove it, add --remove-missing',
 } as const;
+
+const afterRefusal =
+  'To remove what they lack, add --remove-missing. To keep it, import the files with --extract.';
 
 export const describeNote = ({ text, remedy }: Note): string =>
   remedy === undefined ? text : `${text}. ${remedies[remedy]}`;
@@ -46,7 +49,8 @@ export class Report {
       if (step.kind === 'cell') this.#cells.add(step.cell);
       else if (step.kind === 'note' || step.kind === 'gap') this.#say(step.text);
       else if (step.kind === 'decision') this.#addDecision(step.decision);
-      if (step.kind === 'gap') this.#hasGaps = true;
+      else if (step.kind === 'refusal') this.#say(`${step.text} ${afterRefusal}`);
+      if (step.kind === 'gap' || step.kind === 'refusal') this.#hasGaps = true;
       yield step;
     }
   }

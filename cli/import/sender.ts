@@ -28,6 +28,8 @@ export interface Target {
   readonly existing: 'keep' | 'replace';
   /** Whether the API refuses what is probably a mistake, such as a plan that ends before it begins. */
   readonly isStrict?: boolean;
+  /** What the history gives as the reason for the changes. */
+  readonly reason?: string | undefined;
 }
 
 /** How a session ended: all lines were answered, the API ended it, or the connection broke. */
@@ -77,7 +79,10 @@ export class Sender {
   }
 
   /** Throws if the source cannot be read, or an answer not be recorded. */
-  async session({ url, token, existing, isStrict }: Target, signal: AbortSignal): Promise<SessionEnd> {
+  async session(
+    { url, token, existing, isStrict, reason }: Target,
+    signal: AbortSignal,
+  ): Promise<SessionEnd> {
     this.hasResponse = false;
     const ended = new AbortController();
     try {
@@ -87,6 +92,7 @@ export class Sender {
           authorization: `Bearer ${token}`,
           'content-type': 'application/x-ndjson',
           ...(isStrict && { prefer: 'handling=strict' }),
+          ...(reason && { 'change-reason': reason }),
         },
         body: this.#body(ended),
         signal: AbortSignal.any([signal, ended.signal]),

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { type Line, readLines } from '../../src/json/lines.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import type { Decision } from '../../src/plan-files/decide.ts';
+import type { Decision } from '../../src/plan-files/decision.ts';
 import { count } from '../../src/plan-files/declarations.ts';
 import { userPath } from '../user-path.ts';
 import type { Declarer } from './declarer.ts';
@@ -25,6 +25,7 @@ export interface ConvertedTable {
   readonly decisions: AsyncIterable<Decision>;
   /** What the plans depend on besides the files. */
   readonly conversion: string;
+  readonly reason: string | undefined;
   /** Returns how many decisions there will be; undefined if that is not known, or not yet. */
   readonly total: () => number | undefined;
 }
@@ -136,7 +137,7 @@ export async function transfer(
   const connection: Connection = {
     ...api,
     signal,
-    target: { ...target, isStrict: table !== undefined },
+    target: { ...target, isStrict: table !== undefined, reason: table?.reason },
     say: (text) => bar.say(text),
   };
   const sent = new AbortController();

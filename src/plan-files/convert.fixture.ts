@@ -4,7 +4,7 @@ import { checkPlan } from '../routes/generated/validators.js';
 import type { ReadOptions } from './layout.ts';
 import { openFiles } from './layouts.ts';
 import { describe } from './sheets/unreadable.ts';
-import type { StatedPlan } from './stated-plan.ts';
+import { mergeStated, type StatedPlan } from './stated-plan.ts';
 
 /** Converts files. Returns valid plans, and what an import says about the files. */
 export async function convertFiles(files: Readonly<Record<string, string | Uint8Array>>, needsPlan = false) {
@@ -17,7 +17,7 @@ export async function convertFiles(files: Readonly<Record<string, string | Uint8
     if (item.kind === 'cell') say(describe(item.cell));
     if (item.kind === 'gap' || item.kind === 'note') say(item.text);
     if (item.kind !== 'plan') continue;
-    const { plan, cells } = item.plan.convert();
+    const { plan, cells } = mergeStated(item.plan);
     for (const cell of cells) say(describe(cell));
     if (plan !== undefined) plans.push(plan);
   }

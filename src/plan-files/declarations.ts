@@ -91,13 +91,12 @@ export class Declarations {
     }
   }
 
-  /** Returns the plan's market if the plan can decide a benchmark that this import declares. */
-  addPlan(plan: Plan): MarketName | undefined {
+  addPlan(plan: Plan): void {
     const name = findMarket(plan);
-    if (name === undefined) return undefined;
+    if (name === undefined) return;
     const market = this.#open(name);
     const kind = findKind(plan);
-    if (!countsTowardBenchmark(kind)) return undefined;
+    if (!countsTowardBenchmark(kind)) return;
     // A listing knows better: with its service area, quotes notice where the plan lacks rates.
     if (!market.benchmarkPlans.has(plan.objectId))
       market.benchmarkPlans.set(plan.objectId, {
@@ -105,7 +104,13 @@ export class Declarations {
         counties: listSoldCounties(plan),
       });
     if (this.#scope === 'whole') market.isWhole = true;
-    return market.isWhole ? market.name : undefined;
+  }
+
+  /** Returns the plan's market if the plan counts toward a benchmark that this import declares. */
+  findWhole(plan: Plan): MarketName | undefined {
+    const name = findMarket(plan);
+    const market = name && this.#markets.get(toMarketPath(name));
+    return market?.isWhole && countsTowardBenchmark(findKind(plan)) ? market.name : undefined;
   }
 
   /** ZIP codes are stored with a plan year, which their file does not have. */

@@ -10,6 +10,8 @@ export interface Layout {
   readonly name: string;
   /** Whether it states plans. One import takes them from one layout. */
   readonly hasPlans: boolean;
+  /** What the history gives as the reason for the changes of an import. */
+  readonly reason?: string;
   /** Decides by `table.beginning`, never by the name of the file. */
   matches(table: Table): boolean;
   /**
@@ -58,6 +60,10 @@ export interface Listing {
   readonly state: string;
   readonly planYear: number;
   readonly plans: readonly ListedPlan[];
+  /** False if a row has no readable plan ID. */
+  readonly isComplete: boolean;
+  /** The HIOS IDs of listed insurers that have nothing in the files of rates, or in that of benefits. */
+  readonly lacking: Readonly<Record<'rates' | 'benefits', readonly string[]>>;
 }
 
 export interface ListedPlan {

@@ -14,6 +14,8 @@ const layouts: readonly Layout[] = [simpleTables, cmsFiles];
 const hasNoHeader = `has no header with the columns ${requiredColumns.join(', ')}.`;
 
 export interface PlanFiles {
+  /** The `Change-Reason` to send with their plans. */
+  readonly reason: string | undefined;
   /** Reads the files, each time from the beginning. */
   read(options: ReadOptions): AsyncIterable<Item>;
 }
@@ -52,6 +54,7 @@ export async function openFiles(files: readonly NamedFile[]): Promise<PlanFiles 
     throw new ExplainedError(`${kinds.join(', and ')}. Import them separately.`);
   }
   return {
+    reason: withPlans[0]?.[0].reason,
     async *read(options) {
       for (const text of notes) yield { kind: 'note', text };
       for (const [layout, tables] of found) yield* layout.read(tables, options);

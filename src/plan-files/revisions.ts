@@ -11,12 +11,18 @@ type Schemas = components['schemas'];
  */
 export type ReadApi = (path: string, changeToken?: string) => Promise<unknown>;
 
-/** A plan at its newest revision, and who made that revision. */
-export interface NewestPlan {
-  readonly revision: number;
+/** A plan at its newest revision, and how that revision was made. */
+export interface NewestPlan extends RevisionSummary {
   readonly plan: Plan;
-  readonly actor: string | undefined;
 }
+
+export type RevisionSummary = Schemas['RevisionSummary'];
+
+/** The `Change-Reason` of an import from CMS files. Later imports recognize it in the history, so it must not change. */
+export const cmsReason = 'Imported from the CMS Public Use Files';
+
+export const isCmsImport = ({ statedByClient }: RevisionSummary): boolean =>
+  statedByClient?.reason === cmsReason;
 
 export const toPlanPath = (objectId: string): string => `/v1/plans/${encodeURIComponent(objectId)}`;
 
@@ -39,10 +45,22 @@ export class Revisions {
   async readNewest(objectId: string, revision: number): Promise<NewestPlan> {
     const found = await this.#readRevision(objectId, revision);
     if (found === undefined) throw new ExplainedError(`${objectId} just changed. Try again.`);
-    const newest = { revision, plan: found.plan as Plan };
-    if (found.operation !== 'repair') return { ...newest, actor: found.actor };
-    const items = await this.#list(objectId, revision);
-    return { ...newest, actor: items.find(isEdit)?.actor };
+    return { ...found, plan: found.plan as Plan };
+  }
+
+  /** Returns who changed a plan last; undefined if that is unknown. An import from CMS files leaves edits in place. */
+  async findEditor(newest: NewestPlan): Promise<string | undefined> {
+    if (isEdit(newest) && !isCmsImport(newest)) return newest.actor;
+    const changes = (await this.listSinceCreation(newest)).filter(isEdit);
+    const edit = changes.findLast((each) => each.operation !== 'create' && !isCmsImport(each));
+    return (edit ?? changes.at(-1))?.actor;
+  }
+
+  /** Lists revisions, oldest first. Returns none while the history lags. */
+  async listSinceCreation(newest: NewestPlan): Promise<RevisionSummary[]> {
+    if (newest.operation === 'create') return [newest];
+    const items = await this.#list(newest.plan.objectId, newest.revision);
+    return items.filter(({ revision }) => revision <= newest.revision).reverse();
   }
 
   /** Whether it is certain that nobody but `actor` has changed a plan after the revision `since`. */
@@ -58,13 +76,29 @@ export class Revisions {
     return (await this.#read(path)) as Schemas['Revision'] | undefined;
   }
 
-  /** Lists revisions, newest first. Returns none while the history lags: it could lack a colleague's change. */
-  async #list(objectId: string, newest: number): Promise<Schemas['RevisionPage']['items']> {
-    if (this.#isHistoryBehind) return [];
-    const page = await this.#read(`${toPlanPath(objectId)}/revisions`, String(newest));
-    // Waiting again for each further plan would take too long.
-    if (page === undefined) this.#isHistoryBehind = true;
-    return (page as Schemas['RevisionPage'] | undefined)?.items ?? [];
+  /**
+   * Lists revisions, newest first, back to the plan's creation. Returns none while the history lags: it could lack a
+   * colleague's change.
+   */
+  async #list(objectId: string, newest: number): Promise<RevisionSummary[]> {
+    const items: RevisionSummary[] = [];
+    const query = new URLSearchParams({ limit: '100' });
+    while (!this.#isHistoryBehind) {
+      const path = `${toPlanPath(objectId)}/revisions?${query}`;
+      const page = (await this.#read(path, String(newest))) as Schemas['RevisionPage'] | undefined;
+      // Waiting again for each further plan would take too long.
+      if (page === undefined) this.#isHistoryBehind = true;
+      else {
+        items.push(...page.items);
+        const created = items.findIndex(
+          ({ operation, revision }) => operation === 'create' && revision <= newest,
+        );
+        if (created >= 0) return items.slice(0, created + 1);
+        if (page.cursor === undefined) return items;
+        query.set('cursor', page.cursor);
+      }
+    }
+    return [];
   }
 }
 

@@ -1,7 +1,9 @@
 /** Turns files into the steps of an import, which the command and the browser then print, write or send. */
 import { countsTowardBenchmark, findKind } from '../plan/kind.ts';
 import { listSoldCounties } from '../plan/stated-rates.ts';
-import { type Decision, decide, decideNew, isWritten, type Rules, type StoredPlans } from './decide.ts';
+import { Corrections } from './corrections.ts';
+import { decide, decideNew } from './decide.ts';
+import { type Decision, isWritten, type Rules, type StoredPlans } from './decision.ts';
 import {
   count,
   type Declaration,
@@ -19,6 +21,8 @@ import type { StatedPlan } from './stated-plan.ts';
 export type Step =
   | Finding
   | { readonly kind: 'decision'; readonly decision: Decision }
+  /** The files may be only an extract, unless the rules remove what is missing. Nothing follows. */
+  | { readonly kind: 'refusal'; readonly text: string }
   /** To be sent before the decisions that follow. */
   | { readonly kind: 'withdrawal'; readonly declaration: Declaration }
   /** To be sent when all plans are written. */
@@ -43,13 +47,14 @@ const maxConcurrent = 6;
 export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncGenerator<Step> {
   const { org, states, needsPlan, scope, stored, rules } = options;
   const changeable = rules === undefined ? undefined : stored;
+  const corrections = new Corrections(stored, rules, scope);
   const items = files.read({
     org,
     states,
     needsPlan,
     stored: changeable?.list?.(),
     readPlan: changeable && ((objectId, revision) => changeable.revisions.readPlan(objectId, revision)),
-    preview: async (plan) => (await decidePlan(plan, options)).plan,
+    preview: async (plan) => (await decidePlan(plan, options, corrections)).plan,
   });
   const declarations = new Declarations(scope);
   const withdrawn = new Set<MarketName>();
@@ -57,17 +62,27 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
   const unplaced: string[] = [];
   const totals = { facts: 0, listed: 0, plans: 0, withPremiums: 0, counties: new Set<string>() };
 
-  for await (const item of decideAll(items, options)) {
+  function* withdrawMarket(decision: Decision): Generator<Step> {
+    const market = [decision.plan, decision.former]
+      .map((plan) => plan && declarations.findWhole(plan))
+      .find(Boolean);
+    if (market === undefined || !isWritten(decision) || withdrawn.has(market)) return;
+    withdrawn.add(market);
+    yield { kind: 'withdrawal', declaration: toWithdrawal(market) };
+  }
+
+  for await (const item of decideAll(items, options, corrections)) {
     if (isFact(item)) {
       totals.facts++;
       declarations.addFact(org, item);
       if (item.kind !== 'listing') continue;
       totals.listed += item.plans.length;
-      options.onTotal?.(totals.listed);
+      options.onTotal?.(totals.listed + corrections.absent.length);
       continue;
     }
     if (item.kind !== 'decision') {
       yield item;
+      if (item.kind === 'refusal') return;
       continue;
     }
     const { decision } = item;
@@ -75,13 +90,9 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
     if (states !== undefined && plan !== undefined && !states.has(plan.state ?? '')) continue;
     if (plan === undefined || (findMarket(plan) === undefined && countsTowardBenchmark(findKind(plan))))
       unplaced.push(decision.label);
-    const market = plan && declarations.addPlan(plan);
-    if (market !== undefined && isWritten(decision) && !withdrawn.has(market)) {
-      withdrawn.add(market);
-      yield { kind: 'withdrawal', declaration: toWithdrawal(market) };
-    }
-    for (const remark of decision.remarks ?? [])
-      yield { kind: 'note', text: `${decision.label}: ${remark}.` };
+    if (plan !== undefined) declarations.addPlan(plan);
+    yield* withdrawMarket(decision);
+    yield* listRemarks(decision);
     splitVariants.add(decision);
     totals.plans++;
     if (decision.plan?.premiums?.length) {
@@ -89,6 +100,15 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
       for (const county of listSoldCounties(decision.plan)) totals.counties.add(county);
     }
     yield item;
+  }
+
+  for (const group of toGroups(corrections.absent)) {
+    for (const decision of await Promise.all(group.map((each) => corrections.withdraw(...each)))) {
+      if (decision === undefined) continue;
+      yield* withdrawMarket(decision);
+      yield* listRemarks(decision);
+      yield { kind: 'decision', decision };
+    }
   }
 
   yield* splitVariants.list();
@@ -121,34 +141,49 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
 const isFact = (item: Step | MarketFact): item is MarketFact =>
   item.kind === 'listing' || item.kind === 'zip-counties' || item.kind === 'renewals';
 
+const listRemarks = ({ label, remarks = [] }: Decision): Finding[] =>
+  remarks.map((remark) => ({ kind: 'note', text: `${label}: ${remark}.` }));
+
+function* toGroups<Each>(all: readonly Each[]): Generator<Each[]> {
+  for (let at = 0; at < all.length; at += maxConcurrent) yield all.slice(at, at + maxConcurrent);
+}
+
 function decidePlan(
   plan: StatedPlan,
   { stored, rules, isConfirmed }: StepOptions,
+  corrections: Corrections,
   compares = false,
 ): Promise<Decision> {
-  const stated: StatedPlan = {
-    ...plan,
-    convert: (former, removesMissing) => plan.convert(former, removesMissing, isConfirmed),
-  };
+  const merging = { isConfirmed, isWhole: corrections.isWhole(plan.objectId) };
   return stored === undefined || rules === undefined
-    ? decideNew(stated, stored, compares)
-    : decide(stated, stored, rules);
+    ? decideNew(plan, stored, compares, merging)
+    : decide(plan, stored, { ...rules, ...merging });
 }
 
-/** Replaces each plan with the decision about it, and keeps the order. */
+/** Replaces each plan with the decision about it, and keeps the order. All listings come before the first plan. */
 async function* decideAll(
   items: AsyncIterable<Item>,
   options: StepOptions,
+  corrections: Corrections,
 ): AsyncGenerator<Step | MarketFact> {
   // A market must not be withdrawn for plans that are stored already. Other imports need not read the stored plans.
   let hasMarkets = options.scope === 'whole';
   const toStep = async (item: Item): Promise<Step | MarketFact> => {
-    if (item.kind === 'listing') hasMarkets = true;
     if (item.kind !== 'plan') return item;
-    return { kind: 'decision', decision: await decidePlan(item.plan, options, hasMarkets) };
+    return { kind: 'decision', decision: await decidePlan(item.plan, options, corrections, hasMarkets) };
   };
   let group: Item[] = [];
   for await (const item of items) {
+    if (item.kind === 'listing') {
+      hasMarkets = true;
+      group.push(...(await corrections.add(item)));
+    }
+    const refusal = item.kind === 'plan' ? corrections.refuse() : undefined;
+    if (refusal !== undefined) {
+      yield* await Promise.all(group.map(toStep));
+      yield { kind: 'refusal', text: refusal };
+      return;
+    }
     group.push(item);
     if (group.length < maxConcurrent) continue;
     yield* await Promise.all(group.map(toStep));

@@ -1,6 +1,7 @@
 import { expect, test } from 'bun:test';
 import writeExcelFile from 'write-excel-file/node';
 import { convertFiles, readStated } from './convert.fixture.ts';
+import { mergeStated } from './stated-plan.ts';
 
 const convert = (csv: string | Uint8Array) => convertFiles({ 'plans.csv': csv });
 
@@ -305,8 +306,11 @@ test('a deductible above the out-of-pocket maximum counts only if it is confirme
     said: [expect.stringContaining('row 2, deductible: "1500" is above the out-of-pocket maximum of $900')],
   });
   const [stated] = await readStated([new File([csv], 'plans.csv')]);
-  const { plan } = stated.convert(undefined, false, true);
-  expect(stated.convert(plan)).toMatchObject({ plan: { planCostShares: { deductible: 1500 } }, cells: [] });
+  const { plan } = mergeStated(stated, undefined, { isConfirmed: true });
+  expect(mergeStated(stated, plan)).toMatchObject({
+    plan: { planCostShares: { deductible: 1500 } },
+    cells: [],
+  });
 });
 
 test('group headings above the header are not taken for it', async () => {

@@ -19,6 +19,9 @@ export function parseObjectId(objectId: string): PlanId | undefined {
   return org === undefined || id === undefined ? undefined : { org, id, planYear: Number(planYear) };
 }
 
+/** Returns the HIOS ID of the insurer, with which the ID of a plan from CMS files begins. */
+export const findInsurerId = (objectId: string): string => parseObjectId(objectId)?.id.slice(0, 5) ?? '';
+
 /** Returns the `objectId` that the same plan had a year earlier; undefined if the id has no year. */
 export function toPriorYearId(objectId: string): string | undefined {
   const parts = parseObjectId(objectId);

@@ -1,5 +1,7 @@
 import { expect, setDefaultTimeout, test } from 'bun:test';
 import { join } from 'node:path';
+import { FilesApi, SinglePlans } from '../../src/explore/files/api.ts';
+import { writeMarket } from '../../src/plan-files/cms/market.fixture.ts';
 import { makeMarketFiles } from '../fixtures/market-files.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
@@ -13,10 +15,13 @@ const marketPath = '/v1/markets/TX/2027';
 /** A new organization with its own folder. */
 async function openOrg(scope?: string) {
   const folder = makeFolder();
-  const bearer = await token({ org: `${unique()}.example`, ...(scope && { scope }) });
+  const name = `${unique()}.example`;
+  const bearer = await token({ org: name, ...(scope && { scope }) });
   const headers = { authorization: `Bearer ${bearer}` };
   return {
+    name,
     folder,
+    bearer,
     async import(files: Record<string, string>, options: string[] = [], url = api) {
       for (const [name, text] of Object.entries(files)) await Bun.write(join(folder, name), text);
       const paths = Object.keys(files).map((name) => join(folder, name));
@@ -30,6 +35,20 @@ async function openOrg(scope?: string) {
       const body = { planYear: 2027, county: '48201', income: 30_000, people: [{ age: 40 }] };
       const { subsidy } = await (await call('POST', '/v1/quotes', { headers, body })).json();
       return subsidy.benchmark ?? subsidy.reason;
+    },
+    /** Returns a quote, an ICHRA and the positions, without the name of the organization. */
+    async results() {
+      const household = { county: '48201', people: [{ age: 40 }] };
+      const responses = await Promise.all([
+        call('POST', '/v1/quotes', { headers, body: { ...household, planYear: 2027, income: 40_000 } }),
+        call('POST', '/v1/group-quotes', {
+          headers,
+          body: { kind: 'ichra', planYear: 2027, allowance: 300, employees: [household] },
+        }),
+        call('GET', `${marketPath}/positions`, { headers }),
+      ]);
+      expect(responses.map(({ status }) => status)).toEqual([200, 200, 200]);
+      return Promise.all(responses.map(async (each) => JSON.parse((await each.text()).replaceAll(name, ''))));
     },
     get: (path: string, more = {}) => call('GET', path, { headers: { ...headers, ...more } }),
   };
@@ -113,6 +132,48 @@ test('an interrupted import leaves no benchmark, rather than one from half of th
   expect(await org.benchmark()).toBe('undeclared-market');
   expect((await org.import(raised, ['--replace'])).errors).toContain('1 unchanged  2 replaced');
   expect(await org.benchmark()).toBe(620);
+});
+
+test('corrected files give the results of the corrected files alone, and keep edits and history', async () => {
+  const [updated, fresh] = [await openOrg(), await openOrg()];
+  const plans = [1, 2, 3, 4].map((number) => ({
+    number,
+    rate: 400 + 10 * number,
+    places: ['48201', '48157'],
+  }));
+  const toPath = (number: number) => `/v1/plans/${updated.name}:11111TX001000${number}-01:2027`;
+  await updated.import(writeMarket([...plans, { number: 5, insurer: 22222 }]));
+  const before = await updated.results();
+  const colleague = await token({ org: updated.name, subject: 'ann' });
+  await call('PATCH', toPath(4), {
+    headers: {
+      authorization: `Bearer ${colleague}`,
+      'if-match': '*',
+      'content-type': 'application/merge-patch+json',
+    },
+    body: { birthCost: 7 },
+  });
+
+  const correct = (rate: number) =>
+    writeMarket([{ ...plans[1], places: ['48157'] }, plans[2], { ...plans[3], rate }]);
+  const refused = await updated.import(correct(450), ['--replace']);
+  expect(refused).toMatchObject({ code: 1, errors: expect.stringContaining('add --remove-missing') });
+  const preview = await updated.import(correct(450), ['--dry-run', '--remove-missing']);
+  expect(preview.output).toContain('0 new  2 changed  2 deleted  0 kept  1 unchanged  0 missing');
+  expect(await updated.results()).toEqual(before);
+
+  const { errors } = await updated.import(correct(450), ['--replace', '--remove-missing']);
+  expect(errors).toContain('11111TX0010001-01:2027: withdrawn');
+  const page = new SinglePlans(new FilesApi({ url: api, token: updated.bearer }), updated.name);
+  expect(await page.listCmsPlans('TX', 2027)).toHaveLength(3);
+  await updated.import(correct(460), ['--replace']);
+  await fresh.import(correct(460));
+  expect(await updated.results()).toEqual(await fresh.results());
+  expect(await (await updated.get(toPath(4))).json()).toMatchObject({ birthCost: 7 });
+  expect((await (await updated.get(`${toPath(1)}/revisions`)).json()).items).toMatchObject([
+    { operation: 'delete' },
+    { operation: 'create' },
+  ]);
 });
 
 test('a silver plan without rates is named, and leaves no benchmark', async () => {

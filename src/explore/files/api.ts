@@ -1,7 +1,7 @@
 import { canonical } from '../../json/canonical.ts';
 import { ExplainedError } from '../../lib/explained-error.ts';
 import type { Plan } from '../../plan/types.ts';
-import type { StoredPlans } from '../../plan-files/decide.ts';
+import type { StoredPlans } from '../../plan-files/decision.ts';
 import { type Declaration, toMarketPath } from '../../plan-files/declarations.ts';
 import { Revisions, toPlanPath } from '../../plan-files/revisions.ts';
 import type { components } from '../../routes/generated/types.ts';
@@ -88,7 +88,11 @@ export class FilesApi {
    *
    * @param isStrict whether the API refuses what is probably a mistake, such as a plan that ends before it begins
    */
-  async import(lines: readonly string[], isStrict: boolean): Promise<readonly Schemas['ImportLine'][]> {
+  async import(
+    lines: readonly string[],
+    isStrict: boolean,
+    reason?: string,
+  ): Promise<readonly Schemas['ImportLine'][]> {
     const read = async (response: Response) => {
       const texts = (await response.text()).split('\n').filter(Boolean);
       const answers = texts.map((text) => JSON.parse(text) as Schemas['ImportLine']);
@@ -100,7 +104,11 @@ export class FilesApi {
     };
     return await this.request('/v1/imports?existing=replace', read, {
       method: 'POST',
-      headers: { 'content-type': 'application/x-ndjson', ...(isStrict && { prefer: 'handling=strict' }) },
+      headers: {
+        'content-type': 'application/x-ndjson',
+        ...(isStrict && { prefer: 'handling=strict' }),
+        ...(reason && { 'change-reason': reason }),
+      },
       body: lines.join('\n'),
     });
   }
@@ -115,6 +123,8 @@ async function readReason(response: Response): Promise<string> {
 /** Reads only the plans that a file has. */
 export class SinglePlans implements StoredPlans {
   readonly #api: FilesApi;
+  readonly #org: string;
+  #token: string | undefined;
 
   readonly revisions = new Revisions((path, changeToken) =>
     changeToken === undefined
@@ -122,8 +132,9 @@ export class SinglePlans implements StoredPlans {
       : this.#api.get(path, { headers: { 'change-token': changeToken } }, [404, 503]),
   );
 
-  constructor(api: FilesApi) {
+  constructor(api: FilesApi, org: string) {
     this.#api = api;
+    this.#org = org;
   }
 
   readonly isReadable = async () => true;
@@ -141,6 +152,34 @@ export class SinglePlans implements StoredPlans {
     );
     if (found.stored === undefined) return undefined;
     return { revision: found.revision, isSame: plan !== undefined && found.stored === canonical(plan) };
+  }
+
+  async listCmsPlans(state: string, planYear: number) {
+    // Lists come from the search index. An export begins with a token for all writes so far.
+    const readToken = async ({ headers, body }: Response) => {
+      await body?.cancel();
+      return headers.get('change-token') ?? '';
+    };
+    this.#token ??= await this.#api.request('/v1/exports', readToken, {}, []);
+    const init = { headers: { 'change-token': this.#token } };
+    const query = new URLSearchParams({
+      org: this.#org,
+      state,
+      planYear: String(planYear),
+      attribute: 'source:cms-puf',
+      limit: '100',
+    });
+    const objectIds: string[] = [];
+    for (;;) {
+      const page = await this.#api.get<Schemas['PlanPage']>(`/v1/plans?${query}`, init, [503]);
+      if (page === undefined)
+        throw new ExplainedError(
+          'Search has not caught up with the stored plans yet. Try again in a few minutes.',
+        );
+      objectIds.push(...page.items.map(({ objectId }) => objectId));
+      if (page.cursor === undefined) return objectIds;
+      query.set('cursor', page.cursor);
+    }
   }
 
   async findAny(objectIds: readonly string[]) {

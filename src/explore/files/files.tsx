@@ -79,10 +79,12 @@ function toTitle({ doing, checked, saved, isUndone }: FilesState): string {
   if (checked.writes === 0)
     return checked.declarations.length === 0 ? 'Nothing would change' : 'No plan would change';
   const added = checked.plans.filter(({ kind }) => kind === 'new').length;
-  const changed = checked.writes - added;
+  const withdrawn = checked.plans.filter(({ kind }) => kind === 'deleted').length;
+  const changed = checked.writes - added - withdrawn;
   const parts = [
     changed > 0 && `${toCount(changed, 'plan')} would change`,
     added > 0 && `${toCount(added, 'plan')} would be added`,
+    withdrawn > 0 && `${toCount(withdrawn, 'plan')} would be withdrawn`,
   ];
   return parts.filter(Boolean).join(', ');
 }

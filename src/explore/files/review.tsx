@@ -7,8 +7,9 @@ import type { Checked, CheckedPlan } from './worker.ts';
 /** What files would change, what they would not, and the buttons to apply it. */
 export function Review({ checked, state }: { readonly checked: Checked; readonly state: FilesState }) {
   const { plans, cells, gaps, notes, declarations } = checked;
-  const written = plans.filter(({ kind }) => kind === 'new' || kind === 'changed');
+  const written = plans.filter(({ kind }) => kind === 'new' || kind === 'changed' || kind === 'deleted');
   const noted = plans.filter((plan) => plan.notes.length > 0);
+  if (checked.refusal !== undefined) return <Refusal text={checked.refusal} state={state} />;
   return (
     <>
       {/* Ids and file names can be wider than a phone. */}
@@ -93,6 +94,7 @@ function PlanChanges({ plan: { objectId, name, kind, changes } }: { readonly pla
     <>
       <h3 class="row">
         {name} {kind === 'new' && <small>new</small>}
+        {kind === 'deleted' && <small>withdrawn</small>}
       </h3>
       <ul class="lines">
         {changes.map((change) => (
@@ -135,6 +137,24 @@ function Noted({ plans, state }: { readonly plans: readonly CheckedPlan[]; reado
           Remove what is not in the file
         </CheckAgain>
       )}
+    </section>
+  );
+}
+
+/** Asks whether insurers have left, or were only left out of the files. */
+function Refusal({ text, state }: { readonly text: string; readonly state: FilesState }) {
+  return (
+    <section class="card part side note" aria-labelledby="refusal">
+      <h2 id="refusal">Is this the whole market?</h2>
+      <p>{text}</p>
+      <p class="row">
+        <CheckAgain state={state} with={{ isExtract: true }}>
+          This is only an extract
+        </CheckAgain>
+        <CheckAgain state={state} with={{ removesMissing: true }}>
+          Remove what is not in the files
+        </CheckAgain>
+      </p>
     </section>
   );
 }

@@ -7,7 +7,7 @@ import { ExplainedError } from '../../lib/explained-error.ts';
 import { type ChangeLine, describeChanges } from '../../plan/describe.ts';
 import { type Census, readCensus } from '../../plan-files/census/read-census.ts';
 import type { Terms } from '../../plan-files/census/terms.ts';
-import { type Decision, isWritten, type Note } from '../../plan-files/decide.ts';
+import { type Decision, isWritten, type Note } from '../../plan-files/decision.ts';
 import { type Declaration, describeDeclaration } from '../../plan-files/declarations.ts';
 import { openFiles } from '../../plan-files/layouts.ts';
 import type { UnreadableCell } from '../../plan-files/sheets/row.ts';
@@ -62,6 +62,8 @@ export interface Checked {
   readonly cells: readonly string[];
   /** Whether some of the cells would be used if they were confirmed. */
   readonly hasImplausible: boolean;
+  /** Why nothing can be imported until somebody says whether the files are an extract. */
+  readonly refusal: string | undefined;
   /** What is missing from the result. */
   readonly gaps: readonly string[];
   readonly notes: readonly string[];
@@ -99,22 +101,25 @@ async function check(api: FilesApi, given: Parameters<Tasks['check']>[0]): Promi
   if (files === undefined)
     throw new ExplainedError('This is not a table. Choose a workbook, a CSV file, or CMS Public Use Files.');
   const { overwrites, removesMissing } = given;
+  const org = api.claims.org ?? (await findOrg(api));
   const steps = readSteps(files, {
-    org: api.claims.org ?? (await findOrg(api)),
+    org,
     scope: given.isExtract ? 'extract' : 'listed',
     isConfirmed: given.isConfirmed,
-    stored: new SinglePlans(api),
+    stored: new SinglePlans(api, org),
     rules: { subject: api.claims.sub ?? '', overwrites, removesMissing },
   });
-  const writes = new Writes();
+  const writes = new Writes(files.reason);
   const plans: CheckedPlan[] = [];
   const cells: UnreadableCell[] = [];
   const texts = { gap: new Set<string>(), note: new Set<string>() };
   const markets = { withdrawal: [] as Declaration[], declaration: [] as Declaration[] };
   let count = 0;
+  let refusal: string | undefined;
   for await (const step of steps) {
     if (step.kind === 'cell') cells.push(step.cell);
     else if (step.kind === 'gap' || step.kind === 'note') texts[step.kind].add(step.text);
+    else if (step.kind === 'refusal') refusal = step.text;
     else if (step.kind !== 'decision') markets[step.kind].push(step.declaration);
     else {
       const { decision } = step;
@@ -134,6 +139,7 @@ async function check(api: FilesApi, given: Parameters<Tasks['check']>[0]): Promi
     unchanged: count - plans.filter(({ kind }) => kind !== 'unchanged').length,
     cells: cells.map(describe),
     hasImplausible: cells.some(({ isImplausible }) => isImplausible),
+    refusal,
     gaps: [...texts.gap],
     notes: [...texts.note],
     declarations: apply.after.map(describeDeclaration),

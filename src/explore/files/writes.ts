@@ -38,7 +38,13 @@ export class Writes {
   readonly #batches: Blob[] = [];
   #open: string[] = [];
   #length = 0;
+  /** What the history gives as the reason for them. */
+  readonly reason: string | undefined;
   count = 0;
+
+  constructor(reason?: string) {
+    this.reason = reason;
+  }
 
   add(write: Write): void {
     const text = JSON.stringify(write);
@@ -74,7 +80,7 @@ export class Saving {
   readonly #before: Declaration[];
   readonly #after: Declaration[];
   readonly #refused: Saved['refused'][number][] = [];
-  readonly undo = new Writes();
+  readonly undo: Writes;
   #saved = 0;
   #running: Promise<Saved> | undefined;
   isStopped = false;
@@ -88,6 +94,7 @@ export class Saving {
   ) {
     this.#api = api;
     this.#writes = writes;
+    this.undo = new Writes(writes.reason);
     this.#isStrict = isStrict;
     this.#before = [...markets.before];
     this.#after = [...markets.after];
@@ -110,7 +117,7 @@ export class Saving {
         await this.#declare(this.#after);
         break;
       }
-      const answers = await this.#api.import(batch.map(toLine), this.#isStrict);
+      const answers = await this.#api.import(batch.map(toLine), this.#isStrict, this.#writes.reason);
       this.#writes.remove();
       for (const [index, write] of batch.entries()) {
         const answer = answers[index];

@@ -1,4 +1,5 @@
 import type { Layout } from '../layout.ts';
+import { cmsReason } from '../revisions.ts';
 import { nameTable } from '../sheets/row.ts';
 import { chooseCmsFiles } from './choose-files.ts';
 import { readCrosswalk } from './crosswalk.ts';
@@ -10,6 +11,7 @@ import { readZipCounties } from './zip-counties.ts';
 export const cmsFiles: Layout = {
   name: 'a CMS Public Use File',
   hasPlans: true,
+  reason: cmsReason,
   matches: (table) => recognize(table) !== undefined,
   async *read(tables, options) {
     const files = chooseCmsFiles(tables.flatMap((table) => recognize(table) ?? []));

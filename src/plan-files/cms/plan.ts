@@ -39,6 +39,24 @@ const otherTiers = [
   ['combined', 'CombInnOon'],
 ] as const;
 
+/** What a row may state, so that a stored plan loses those that its row no longer has. */
+export const documentNames = ['sbc', 'brochure', 'formulary'] as const;
+export const attributeNames = [
+  'source',
+  'variant',
+  'hiosPlanId',
+  'variation',
+  'designType',
+  'dentalOnly',
+  'hsaEligible',
+  'nationalNetwork',
+  'referralRequired',
+  'firstTierUse',
+  'networkId',
+  'serviceAreaId',
+  'formularyId',
+] as const;
+
 const metalLevels = ['catastrophic', 'bronze', 'silver', 'gold', 'platinum', 'high', 'low', 'dental'];
 const readMetalLevel = (text: string) => (metalLevels.includes(toMetal(text)) ? text : undefined);
 const readMarket = (text: string) =>
@@ -74,7 +92,7 @@ export function readPlan(row: Row, id: string): CmsPlan {
       sbc: row.read('URLForSummaryofBenefitsCoverage', readAddress),
       brochure: row.read('PlanBrochure', readAddress),
       formulary: row.read('FormularyURL', readAddress),
-    }),
+    } satisfies Record<(typeof documentNames)[number], unknown>),
     costs: present({
       ehbShare: kind.isDental
         ? readDentalShare(row, planYear)
@@ -155,7 +173,7 @@ function readAttributes(row: Row, id: string): Record<string, string> {
     networkId: row.read('NetworkId', readName),
     serviceAreaId: row.read('ServiceAreaId', readName),
     formularyId: row.read('FormularyId', readName),
-  });
+  } satisfies Record<(typeof attributeNames)[number], unknown>);
 }
 
 /** In the early years the column has dollars a month, which say nothing about the share at each age. */

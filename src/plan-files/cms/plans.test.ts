@@ -1,5 +1,6 @@
 import { expect, test } from 'bun:test';
 import { convertFiles, readStated } from '../convert.fixture.ts';
+import { mergeStated } from '../stated-plan.ts';
 
 /** Converts the files, and returns what the command prints about them. */
 async function convert(...contents: readonly (string | Uint8Array)[]) {
@@ -460,5 +461,5 @@ test('links the provider directory of the right market, and keeps it without the
   const [stored] = (await convert(...files, networks)).plans;
   expect(stored?.documents).toEqual({ providerDirectory: 'https://a.example/group' });
   const [stated] = await readStated(files.map((text) => new File([text], 'file.csv')));
-  expect(stated?.convert(stored).plan?.documents).toEqual(stored?.documents);
+  expect(mergeStated(stated, stored).plan?.documents).toEqual(stored?.documents);
 });

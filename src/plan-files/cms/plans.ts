@@ -2,12 +2,12 @@
 
 import { equal, type JsonObject } from '../../json/value.ts';
 import { groupBy } from '../../lib/group-by.ts';
-import { toObjectId } from '../../plan/id.ts';
+import { findInsurerId, toObjectId } from '../../plan/id.ts';
 import { type BenefitDraft, makePlan, present } from '../../plan/make.ts';
 import type { Item, ListedPlan, Listing, ReadOptions } from '../layout.ts';
 import { readYear } from '../sheets/cells.ts';
 import type { Place, UnreadableCell } from '../sheets/row.ts';
-import { type StatedPlan, stateWholePlan } from '../stated-plan.ts';
+import type { StatedPlan } from '../stated-plan.ts';
 import { applyCaps, Benefits, checkPriceColumns } from './benefits.ts';
 import type { CmsFiles } from './choose-files.ts';
 import { Gaps } from './gaps.ts';
@@ -15,7 +15,9 @@ import type { CmsFile } from './kinds.ts';
 import { type Networks, readNetworks } from './networks.ts';
 import { type CmsPlan, readPlan } from './plan.ts';
 import { CmsPremiums } from './premiums.ts';
+import { findReplaced } from './replaced.ts';
 import { type Reader, type States, visitRows } from './rows.ts';
+import { stateRates } from './state-rates.ts';
 import { getOrAdd, readName } from './values.ts';
 
 interface OpenPlan extends CmsPlan {
@@ -34,25 +36,30 @@ export async function* readPlans(
   { org, states }: ReadOptions,
 ): AsyncGenerator<Item> {
   const gaps = new Gaps();
-  const byId = yield* readAttributes(file, states);
+  const { byId, isComplete } = yield* readAttributes(file, states);
   const networks = files.networks && (yield* readNetworks(files.networks, states));
   const premiums = files.premiums && (yield* CmsPremiums.read(files.premiums, states, gaps));
   if (files.benefits !== undefined) yield* addBenefits(files.benefits, states, byId, gaps);
   const plans = [...byId.values()].flat();
-  yield* listPlans(plans, org, premiums);
+  for (const listing of listPlans(plans, org, files, premiums)) yield { ...listing, isComplete };
   for (const plan of plans) {
     if (files.benefits !== undefined && plan.benefits.length === 0)
       gaps.add(`Plans without benefits in ${files.benefits.table.file}`, plan.id);
-    yield { kind: 'plan', plan: toStatedPlan(plan, org, files.benefits !== undefined, premiums, networks) };
+    yield { kind: 'plan', plan: toStatedPlan(plan, org, files, premiums, networks) };
   }
   premiums?.accountForRates(`whose plan is not in ${file.table.file}`);
   yield* gaps.list();
 }
 
-async function* readAttributes(file: CmsFile, states: States): Reader<OpenPlans> {
+async function* readAttributes(
+  file: CmsFile,
+  states: States,
+): Reader<{ byId: OpenPlans; isComplete: boolean }> {
+  let isComplete = true;
   const plans = new Map<string, OpenPlan[]>();
   yield* visitRows(file, states, (row, { place }, cells) => {
     const id = row.require('PlanId', readName);
+    isComplete &&= id !== undefined;
     if (id === undefined) return;
     const plan = readPlan(row, id);
     const years = getOrAdd(plans, id, () => []);
@@ -60,7 +67,7 @@ async function* readAttributes(file: CmsFile, states: States): Reader<OpenPlans>
       row.unreadable('PlanId', 'is also in an earlier row, which is used');
     else years.push({ ...plan, place, benefits: [], cells: cells.splice(0) });
   });
-  return plans;
+  return { byId: plans, isComplete };
 }
 
 async function* addBenefits(file: CmsFile, states: States, plans: OpenPlans, gaps: Gaps): Reader<void> {
@@ -90,62 +97,62 @@ async function* addBenefits(file: CmsFile, states: States, plans: OpenPlans, gap
 function toStatedPlan(
   open: OpenPlan,
   org: string,
-  hasBenefits: boolean,
+  files: CmsFiles,
   premiums: CmsPremiums | undefined,
   networks: Networks | undefined,
 ): StatedPlan {
   const { id, draft, rated, caps, place } = open;
-  const found = (rated && premiums?.find(rated)) ?? [];
+  const planYear = String(open.planYear ?? '');
   const cells = open.cells.map((cell) => ({ ...cell, plan: id }));
-  const state = (providerDirectory: string | undefined) => {
-    const plan =
-      draft &&
-      makePlan(org, {
-        ...draft,
-        benefits: applyCaps(open.benefits, caps),
-        documents: { ...draft.documents, ...present({ providerDirectory }) },
-        costs: { ...draft.costs, ...(found.length > 0 && { premiums: found }) },
-      });
-    return stateWholePlan({
-      org,
-      id,
-      planYear: String(open.planYear ?? ''),
-      plan,
-      hasBenefits,
-      cells,
-      place,
-    });
-  };
   const [network] = (rated && networks?.find(rated, draft?.attributes['networkId'])) ?? [];
-  const stated = state(network?.directory);
-  if (networks !== undefined) return stated;
+  const plan =
+    draft &&
+    makePlan(org, {
+      ...draft,
+      benefits: applyCaps(open.benefits, caps),
+      documents: { ...draft.documents, ...present({ providerDirectory: network?.directory }) },
+    });
   return {
-    ...stated,
-    convert(stored, ...rules) {
-      // Without the Network file, a stored plan keeps its link.
-      const kept = stored?.documents?.providerDirectory;
-      return (kept === undefined ? stated : state(kept)).convert(stored, ...rules);
-    },
+    id,
+    planYear,
+    objectId: toObjectId(org, id, planYear),
+    isPublished: true,
+    values: (stored) => ({
+      plan,
+      replaced: stored && findReplaced(stored, files),
+      cells,
+      findPlace: () => place,
+    }),
+    rates: rated && premiums && stateRates(premiums.find(rated), id, place),
   };
 }
 
-function listPlans(plans: readonly CmsPlan[], org: string, premiums: CmsPremiums | undefined): Listing[] {
-  const listings: Listing[] = [];
+function* listPlans(
+  plans: readonly OpenPlan[],
+  org: string,
+  files: CmsFiles,
+  premiums: CmsPremiums | undefined,
+): Generator<Omit<Listing, 'isComplete'>> {
   for (const [state, ofState] of groupBy(plans, (plan) => plan.state)) {
     for (const planYear of new Set(ofState.map((plan) => plan.planYear))) {
       if (state === undefined || planYear === undefined) continue;
-      const listed = ofState
-        // A plan whose year is unreadable may belong to any.
-        .filter((plan) => (plan.planYear ?? planYear) === planYear)
-        .map(
-          ({ id, benchmark, rated }): ListedPlan => ({
-            objectId: toObjectId(org, id, planYear),
-            benchmark,
-            counties: rated && premiums?.listCounties(rated),
-          }),
-        );
-      listings.push({ kind: 'listing', state, planYear, plans: listed });
+      // A plan whose year is unreadable may belong to any.
+      const ofYear = ofState.filter((plan) => (plan.planYear ?? planYear) === planYear);
+      const listed = ofYear.map(
+        ({ id, benchmark, rated }): ListedPlan => ({
+          objectId: toObjectId(org, id, planYear),
+          benchmark,
+          counties: rated && premiums?.listCounties(rated),
+        }),
+      );
+      const insurers = [...groupBy(ofYear, ({ id }) => findInsurerId(toObjectId(org, id, planYear)))];
+      const listWithout = (has: (plan: OpenPlan) => unknown) =>
+        insurers.flatMap(([insurer, own]) => (own.some(has) ? [] : insurer));
+      const lacking = {
+        rates: premiums ? listWithout(({ rated }) => rated && premiums.find(rated).length) : [],
+        benefits: files.benefits ? listWithout(({ benefits }) => benefits.length) : [],
+      };
+      yield { kind: 'listing', state, planYear, plans: listed, lacking };
     }
   }
-  return listings;
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'bun:test';
 import { zipSync } from 'fflate';
 import { openFiles } from '../layouts.ts';
+import { mergeStated } from '../stated-plan.ts';
 import { type ExchangeMarket, makeExchangeTables } from './state-exchanges.fixture.ts';
 
 async function read(market: ExchangeMarket, changes = {}, stored = undefined) {
@@ -9,7 +10,7 @@ async function read(market: ExchangeMarket, changes = {}, stored = undefined) {
   const files = await openFiles([new File([archive], 'a.zip')]);
   const items = await Array.fromAsync(files.read({ org: 'a', stored }));
   return {
-    premiums: items.flatMap(({ plan }) => plan?.convert().plan.premiums ?? []),
+    premiums: items.flatMap(({ plan }) => (plan && mergeStated(plan).plan.premiums) ?? []),
     notes: items.filter(({ kind }) => kind === 'note').map(({ text }) => text),
     faults: items.filter(({ kind }) => kind === 'cell' || kind === 'gap'),
   };

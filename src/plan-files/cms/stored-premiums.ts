@@ -1,10 +1,10 @@
 import { ExplainedError } from '../../lib/explained-error.ts';
 import type { Item, ReadOptions, StoredPlan } from '../layout.ts';
-import { statePremiums } from '../stated-plan.ts';
 import type { PremiumFiles } from './choose-files.ts';
 import { Gaps } from './gaps.ts';
 import { toRatedPlan } from './plan.ts';
 import { CmsPremiums } from './premiums.ts';
+import { stateRates } from './state-rates.ts';
 
 /**
  * Reads the premiums of plans that are stored already. Plans without rates in the files keep theirs.
@@ -34,7 +34,7 @@ export async function* readStoredPremiums(
     const [id, planYear] = [rated.standardId, String(rated.planYear)];
     yield {
       kind: 'plan',
-      plan: statePremiums(plan.objectId, { id, planYear, premiums: found, cells: [], place }),
+      plan: { id, planYear, objectId: plan.objectId, isPublished: true, rates: stateRates(found, id, place) },
     };
   }
   premiums.accountForRates('whose plan is not stored');

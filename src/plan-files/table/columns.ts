@@ -148,9 +148,6 @@ const usualColumns = new Map(
   ].map(([written, name]) => [squash(written), name]),
 );
 
-/** Every column whose name does not depend on the plan, except for the revision. */
-export const allColumns: readonly string[] = [...usualColumns.values()].filter((name) => name !== 'revision');
-
 /**
  * Returns the name of a column as Planbase writes it: `Plan Year` and `plan_year` are `planYear`, and `Out of network
  * copay` is `out-of-network copay`.

@@ -1,10 +1,10 @@
 import type { Item, Layout, ReadOptions } from '../layout.ts';
 import { textOf } from '../sheets/row.ts';
 import type { Table } from '../sheets/table.ts';
-import { statePlan, withRates } from '../stated-plan.ts';
 import { readHeader } from './columns.ts';
 import { groupRows } from './group-rows.ts';
 import { findRateHeader, readRateTables, toPlanKey } from './premium-table.ts';
+import { statePlan } from './state-plan.ts';
 import { shareRates, stateTableRates } from './variant-rates.ts';
 
 /** Planbase's own tables: one row for each benefit, or for each rating area. */
@@ -33,7 +33,7 @@ async function* readSimpleTables(tables: readonly Table[], options: ReadOptions)
     // An export may have plans that never had rates.
     const needsRates = found === undefined && own.size > 0 && plan.revision === undefined;
     if (needsRates && (await readPlan?.(plan.objectId))?.premiums === undefined) unrated.push(plan.id);
-    yield { kind: 'plan', plan: found === undefined ? plan : withRates(plan, found.change) };
+    yield { kind: 'plan', plan: { ...plan, rates: found?.change } };
   }
   yield* findings;
   for (const each of rates.values())

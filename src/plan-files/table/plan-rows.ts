@@ -66,17 +66,13 @@ export function readRevision(text: string): number | undefined {
   return revision !== undefined && revision > 1e15 && Number.isSafeInteger(revision) ? revision : undefined;
 }
 
-/**
- * Returns the rows of a plan as if they were read from a table.
- *
- * @param blank further columns that the table has
- */
-export function toFormerRows(plan: Plan, blank: readonly string[] = []): readonly TableRow[] {
+/** Returns the rows of a plan as if they were read from a table. */
+export function toFormerRows(plan: Plan): readonly TableRow[] {
   return toRows(plan).map((row) => ({
     cells: Object.values(row).map((cell = '') =>
       typeof cell === 'number' ? { kind: 'number', text: String(cell) } : cell,
     ),
-    columns: new Map([...new Set([...Object.keys(row), ...blank])].map((name, index) => [name, index])),
+    columns: new Map(Object.keys(row).map((name, index) => [name, index])),
     place: { file: '', row: 0 },
   }));
 }

@@ -7,9 +7,10 @@ import { checkPlan } from '../../routes/generated/validators.js';
 import { readStated } from '../convert.fixture.ts';
 import { openTables, toTable } from '../sheets/table.ts';
 import type { Cell } from '../sheets/workbook.ts';
-import { type StatedPlan, statePlan } from '../stated-plan.ts';
+import { mergeStated, type StatedPlan } from '../stated-plan.ts';
 import { groupRows } from './group-rows.ts';
 import { type PlanAtRevision, PlanTable } from './plan-table.ts';
+import { statePlan } from './state-plan.ts';
 
 /** Converts rows, of which the first is the header. */
 async function readRows(rows: readonly (readonly Cell[])[]): Promise<StatedPlan[]> {
@@ -153,7 +154,9 @@ test.each(['plans.csv', 'plans.xlsx'])(
             ),
           ),
         );
-        const plans = (await readRows([header, ...cells])).flatMap((stated) => stated.convert().plan ?? []);
+        const plans = (await readRows([header, ...cells])).flatMap(
+          (stated) => mergeStated(stated).plan ?? [],
+        );
         expect(plans.map(checkPlan)).toEqual(tables.map(() => []));
         const read = await pass(plans, file);
         expect(read).toHaveLength(plans.length);
@@ -162,7 +165,7 @@ test.each(['plans.csv', 'plans.xlsx'])(
         );
         for (const stated of read) {
           const stored = plans.find(({ objectId }) => objectId === stated.objectId);
-          const [alone, over] = [stated.convert(), stated.convert(stored)];
+          const [alone, over] = [mergeStated(stated), mergeStated(stated, stored)];
           expect([over.cells, over.missing]).toEqual([[], []]);
           expect([canonical(alone.plan), canonical(over.plan)]).toEqual([
             canonical(stored),
@@ -183,7 +186,7 @@ async function makePlans(): Promise<readonly Plan[]> {
     ...['2025', '2026'].map((year) => `P,${year},PPO,${year}-01-01,0,X-ray,yes,$30,a`),
   ];
   const stated = await readRows(lines.map((line) => line.split(',')));
-  return stated.flatMap((each) => each.convert().plan ?? []);
+  return stated.flatMap((each) => mergeStated(each).plan ?? []);
 }
 
 test('a spreadsheet runs no text of a CSV file, and recognises its encoding', async () => {
@@ -208,7 +211,7 @@ test('an export changes nothing of what no table can say', async () => {
   const convert = async (copay: string) => {
     const header = ['plan', 'planYear', 'benefit', 'copay'];
     const [stated] = await readRows([header, ['P', '2025', 'X-ray', copay]]);
-    return stated?.convert(stored).plan;
+    return mergeStated(stated, stored).plan;
   };
   expect(await convert('$30')).toEqual(stored);
   expect(await convert('$35')).toEqual({
@@ -233,7 +236,7 @@ test('what quotes need survives an export, and a table without its columns', asy
     ['plan', 'planYear', 'deductible', 'benefit', 'covered'],
     ['P', '2025', '0', 'X-ray', 'yes'],
   ]);
-  expect([exported.convert(stored).plan, earlier.convert(stored).plan]).toEqual([stored, stored]);
+  expect([mergeStated(exported, stored).plan, mergeStated(earlier, stored).plan]).toEqual([stored, stored]);
 });
 
 test('an empty cell clears a stored value, but a price that is only written differently changes nothing', async () => {
@@ -241,7 +244,7 @@ test('an empty cell clears a stored value, but a price that is only written diff
   const header = ['plan', 'planYear', 'deductible', 'benefit', 'copay', 'notes'];
   const [stated] = await readRows([header, ['P', '2025', '', 'X-ray', '30.00', '']]);
   const { notes: _, ...benefit } = stored?.benefits?.[0] ?? {};
-  expect(stated?.convert(stored).plan).toEqual({ ...stored, benefits: [benefit] } as Plan);
+  expect(mergeStated(stated, stored).plan).toEqual({ ...stored, benefits: [benefit] } as Plan);
 });
 
 test.each(['plans.csv', 'plans.xlsx'])('premiums have a table of their own: %s', async (name) => {
@@ -269,7 +272,7 @@ test.each(['plans.csv', 'plans.xlsx'])('premiums have a table of their own: %s',
   expect([table.add({ plan: stored }), table.add({ plan: other })]).toEqual([undefined, undefined]);
   const files = await write(table, name, [{ plan: stored }, { plan: other }]);
   const convert = async (some: readonly File[]) => {
-    return (await readStated(some)).map((stated) => stated.convert(stored).plan?.premiums);
+    return (await readStated(some)).map((stated) => mergeStated(stated, stored).plan?.premiums);
   };
   expect((await convert(files))[0]).toEqual(premiums);
   // Prices alone, and plans without them, leave the rest as it is.

@@ -5,6 +5,7 @@ import { ageBands } from '../../plan/premium.ts';
 import { checkPlan } from '../../routes/generated/validators.js';
 import { convertFiles, readStated } from '../convert.fixture.ts';
 import { describe } from '../sheets/unreadable.ts';
+import { mergeStated } from '../stated-plan.ts';
 import { PlanTable } from './plan-table.ts';
 
 const planTable =
@@ -28,7 +29,7 @@ async function exportRates(stored) {
 
 async function importRates(rows, stored) {
   const [stated] = await readStated([new File([rows.map((row) => row.join(',')).join('\n')], 'rates.csv')]);
-  return stated.convert(stored);
+  return mergeStated(stated, stored);
 }
 
 const header = 'plan,planYear,ratingArea,counties,age 0,age 62,age 64';

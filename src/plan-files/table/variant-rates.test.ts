@@ -2,6 +2,7 @@ import { expect, test } from 'bun:test';
 import { convertFiles } from '../convert.fixture.ts';
 import { openFiles } from '../layouts.ts';
 import { describe } from '../sheets/unreadable.ts';
+import { mergeStated } from '../stated-plan.ts';
 
 const planTable = [
   'plan,planYear,planType,validFrom,deductible,benefit,covered',
@@ -22,13 +23,13 @@ const { plans: stored, said } = await convertFiles({
 async function change(...rates) {
   const readPlan = async (objectId) => stored.find((plan) => plan.objectId === objectId);
   const preview = async (stated) => {
-    const { plan, cells } = stated.convert(await readPlan(stated.objectId));
+    const { plan, cells } = mergeStated(stated, await readPlan(stated.objectId));
     return cells.length === 0 ? plan : undefined;
   };
   const files = await openFiles([new File([toRateTable(rates)], 'rates.csv')]);
   const result = { rates: [], said: [] };
   for await (const { plan: stated } of files.read({ org: 'example.com', readPlan, preview })) {
-    const { plan, cells, notes } = stated.convert(await readPlan(stated.objectId));
+    const { plan, cells, notes } = mergeStated(stated, await readPlan(stated.objectId));
     result.rates.push(`${stated.id} ${plan.premiums[0].prices[0]}`);
     result.said.push(...cells.map(describe), ...notes);
   }

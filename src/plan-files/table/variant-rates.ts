@@ -4,7 +4,7 @@ import type { RatedPlan } from '../../plan/merge-rates.ts';
 import { areSameRates } from '../../plan/stated-rates.ts';
 import type { Plan } from '../../plan/types.ts';
 import type { ReadOptions } from '../layout.ts';
-import { type ChangeRates, type StatedPlan, stateRatesOnly } from '../stated-plan.ts';
+import type { ChangeRates, StatedPlan } from '../stated-plan.ts';
 import { type TableRates, toPlanKey } from './premium-table.ts';
 
 /** A variant other than 01, with its rows if the table has any. */
@@ -43,7 +43,7 @@ export async function shareRates(
 }
 
 export function stateTableRates({ id, planYear, revision, change }: TableRates, org: string): StatedPlan {
-  return stateRatesOnly({ id, planYear, revision, objectId: toObjectId(org, id, planYear) }, change);
+  return { id, planYear, revision, objectId: toObjectId(org, id, planYear), rates: change };
 }
 
 function shareNew(first: TableRates, siblings: readonly Sibling[]): TableRates[] {

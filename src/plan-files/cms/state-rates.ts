@@ -1,0 +1,31 @@
+import { mergeRates, nameRates } from '../../plan/merge-rates.ts';
+import { areSameRates, toStatedRates } from '../../plan/stated-rates.ts';
+import type { Premium } from '../../plan/types.ts';
+import type { Place } from '../sheets/row.ts';
+import { type ChangeRates, toFaultCell } from '../stated-plan.ts';
+
+/** States the rates of a plan, each of which is complete for its rating area and period. */
+export function stateRates(premiums: Premium[], id: string, place: Place): ChangeRates {
+  const change: ChangeRates = ({ premiums: stored, ...plan }, rules) => {
+    if (premiums.length === 0)
+      return { premiums: rules.isWhole ? [] : (stored ?? []), missing: [], cells: [] };
+    // Most plans of a large import are new and have one period, which leaves nothing to merge.
+    const hasPeriods = new Set(premiums.map(({ ratingArea }) => ratingArea)).size < premiums.length;
+    if (stored === undefined && !hasPeriods) return { premiums, missing: [], cells: [] };
+    const { faults, ...merged } = mergeRates(
+      { ...plan, premiums: stored ?? [] },
+      premiums.map(toStatedRates),
+      rules,
+    );
+    // A jump concerns every age, so the first one stands for its rating area.
+    const firsts = faults.filter(({ rates }, at) => rates !== faults[at - 1]?.rates);
+    const cells = firsts.map(({ rates, ...fault }) =>
+      toFaultCell(place, id, { ...fault, column: `${nameRates(rates)}, ${fault.column}` }),
+    );
+    if (stored === undefined || !rules.isWhole) return { ...merged, cells };
+    // In a whole market, the stored rates only show which of the new ones are implausible.
+    const alone = change(plan, rules).premiums;
+    return { premiums: areSameRates(alone, stored) ? stored : alone, missing: [], cells };
+  };
+  return change;
+}

@@ -1,0 +1,66 @@
+/** What an import decides about each plan, and what it needs for that. */
+import type { Plan } from '../plan/types.ts';
+import type { StoredPlan } from './layout.ts';
+import type { Revisions } from './revisions.ts';
+import type { UnreadableCell } from './sheets/row.ts';
+
+/** Finds what is stored of the plans of a table. */
+export interface StoredPlans {
+  /** Returns the revision of a stored plan, and whether it is the same as in the file; undefined if it is not stored. */
+  find(
+    objectId: string,
+    plan: Plan | undefined,
+  ): Promise<{ readonly revision: number; readonly isSame: boolean } | undefined>;
+  /** Whether the caller may read stored plans. A token that may only write can still add plans. */
+  isReadable(): Promise<boolean>;
+  /** Returns the id of one of these plans that is stored; undefined if none is. */
+  findAny(objectIds: readonly string[]): Promise<string | undefined>;
+  /** Returns the ids of the organization's plans of a state and year that say they come from CMS files. */
+  listCmsPlans(state: string, planYear: number): Promise<readonly string[]>;
+  /** Lists the organization's plans. Absent where that would take too long. */
+  list?(): AsyncIterable<StoredPlan>;
+  readonly revisions: Revisions;
+}
+
+/** What an import does with a plan of a table. */
+export interface Decision {
+  /** `invalid`: it lacks a value without which there is no plan. */
+  readonly kind: 'new' | 'changed' | 'deleted' | 'unchanged' | 'kept' | 'invalid';
+  readonly objectId: string;
+  /** The plan as people call it. */
+  readonly label: string;
+  /** The plan to write; undefined if it is deleted, or nothing is written. */
+  readonly plan?: Plan;
+  /** The revision that it replaces: 0 if it must be new, and undefined if that does not matter. */
+  readonly revision?: number;
+  /** The stored plan, if it differs. */
+  readonly former?: Plan;
+  /** Cells that cannot be used. */
+  readonly cells: readonly UnreadableCell[];
+  readonly notes: readonly Note[];
+  /** What happens to the plan beyond what its own rows say. Unlike notes, these are not faults. */
+  readonly remarks?: readonly string[];
+}
+
+export const isWritten = ({ kind }: Decision): boolean =>
+  kind === 'new' || kind === 'changed' || kind === 'deleted';
+
+/** What is not as the file says. */
+export interface Note {
+  readonly text: string;
+  /** What an import could do so that it is. */
+  readonly remedy?: 'replace' | 'overwrite' | 'remove-missing' | undefined;
+}
+
+/** How an import changes stored plans. */
+export interface Rules {
+  /** Who imports; undefined if that is unknown. */
+  readonly subject: string | undefined;
+  /** Whether plans that somebody else has changed are changed, too. */
+  readonly overwrites: boolean;
+  /** Whether services that the file lacks are removed. */
+  readonly removesMissing: boolean;
+}
+
+export const toLabel = (objectId: string, plan: Plan | undefined): string =>
+  plan?.planName === undefined ? objectId : `${plan.planName} (${objectId})`;
