@@ -4,7 +4,7 @@ import { CliError } from './cli-error.ts';
 import { type Endpoints, type Service, variables } from './endpoints.ts';
 import { redisAnswers } from './engines/redis.ts';
 import { answersOk } from './part.ts';
-import { program } from './program.ts';
+import { isProduction, program } from './program.ts';
 
 const timeoutMs = 3_000;
 
@@ -49,9 +49,10 @@ export async function requireExternal(
   const found = await Promise.all([...services].map((service) => findFaults(endpoints, service)));
   const faults = found.filter((each) => !each.includes(undefined)).flat();
   if (faults.length === 0) return;
-  throw new CliError(
-    `${faults.join('\n')}\nStart the missing service, or unset its variable so that ${program} up starts its own.`,
-  );
+  const other = isProduction
+    ? 'correct its variable'
+    : `unset its variable so that ${program} up starts its own`;
+  throw new CliError(`${faults.join('\n')}\nStart the missing service, or ${other}.`);
 }
 
 /** Whether a broker accepts the user of this address. */

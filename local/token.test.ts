@@ -1,6 +1,7 @@
 import { expect, test } from 'bun:test';
 import { openApi } from '../cli/commands/api-options.ts';
 import { authenticationOf } from '../src/roles/authentication.fixture.ts';
+import { readEnd } from '../test/support/command.ts';
 import {
   documented,
   issuerNames,
@@ -26,6 +27,17 @@ test.each(issuerNames.filter((name) => name !== 'Google'))(
     expect('scopes' in found && rights.every((right) => found.scopes.has(right))).toBe(true);
   },
 );
+
+test('in production, an import without a token says how to get one', async () => {
+  const issuer = await startStrictIssuer(issuerNames[0]);
+  const env = { PLANBASE_INSTANCE: 'none', AUTH_ISSUER: issuer.url };
+  const line = [process.execPath, 'cli/main.ts', 'import', 'examples/plans.csv'];
+  const { code, errors } = await readEnd(Bun.spawn(line, { env, stdio: ['ignore', 'pipe', 'pipe'] }));
+  expect([code, errors.trim()]).toEqual([
+    1,
+    expect.stringMatching(/AUTH_CLIENT_SECRET, or pass a token with --token\.$/),
+  ]);
+});
 
 test('a token of another organisation is refused before anything is sent', async () => {
   const issuer = await startIssuer();

@@ -7,6 +7,7 @@ import { toEndpoints } from './endpoints.ts';
 import { requireExternal } from './external.ts';
 import type { Environment, Instance } from './instance.ts';
 import { defaultAccount, developmentClient } from './issuer/account.ts';
+import { isProduction } from './program.ts';
 import { clientSecret } from './secrets.ts';
 
 export interface TokenRequest {
@@ -81,8 +82,9 @@ function clientFromEnvironment(issuer: string, env: Environment) {
   const id = env['AUTH_CLIENT_ID'];
   const secret = env['AUTH_CLIENT_SECRET'];
   if (!id || !secret) {
+    const other = isProduction ? 'pass a token with --token' : 'unset AUTH_ISSUER';
     throw new CliError(
-      `Getting a token from ${issuer} requires a client. Set AUTH_CLIENT_ID and AUTH_CLIENT_SECRET, or unset AUTH_ISSUER.`,
+      `Getting a token from ${issuer} requires a client. Set AUTH_CLIENT_ID and AUTH_CLIENT_SECRET, or ${other}.`,
     );
   }
   return { id, secret };

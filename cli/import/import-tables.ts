@@ -20,7 +20,9 @@ export async function importTables(
   options: ImportOptions,
 ): Promise<number> {
   const { api, signal, out, states } = options;
-  const org = options.org ?? readClaim(await api.newToken().catch(suggestOrg), 'org');
+  const org =
+    options.org ??
+    readClaim(await (out === undefined ? api.newToken() : api.newToken().catch(suggestOrg)), 'org');
   const stored = new ExportedPlans(api, signal, org);
   const mayReplace = out === undefined && (options.replace || options.dryRun);
   let total: number | undefined;
@@ -107,6 +109,7 @@ async function readRules({ api, overwrite = false, removeMissing = false }: Impo
   }
 }
 
+/** With --out, a token is needed only for its organization. */
 function suggestOrg(cause: unknown): never {
   throw new CliError(`${toReason(cause)} Or name the plans' organization with --org.`, { cause });
 }
