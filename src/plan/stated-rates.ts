@@ -149,8 +149,11 @@ export function listCounties(rates: {
 }
 
 /** Returns the counties in which a plan has rates, each once and in order. */
-export const listSoldCounties = ({ premiums = [] }: Pick<Plan, 'premiums'>): string[] =>
-  [...new Set(premiums.flatMap(listCounties))].sort();
+export function listSoldCounties({ premiums = [] }: Pick<Plan, 'premiums'>): string[] {
+  const counties = new Set<string>();
+  for (const rates of premiums) for (const county of listCounties(rates)) counties.add(county);
+  return [...counties].sort();
+}
 
 function mergePlaces(stored: Places, stated: Places, removesMissing: boolean) {
   const mentioned = listCounties(stated);

@@ -83,6 +83,8 @@ export async function readRequestBody(
       if (bytes.length > maxUnscreenedBytes[isAnonymous ? 'anonymous' : 'signedIn']) {
         const line = isAnonymous ? anonymous : owner;
         const refusal = await limits.bodyScreen.findRefusal({ bytes, check, hint }, line, request.signal);
+        // Other requests get a turn before the body is parsed here, and again before it is handled.
+        await nextTurn();
         verdict = refusal ?? { value: parse() };
         await nextTurn();
       } else verdict = judgeBody(bytes, check, hint);
