@@ -4,7 +4,7 @@ import { zipSync } from 'fflate';
 import { writeExampleMarket } from '../../cli/examples.ts';
 import { FileServer } from '../../cli/fetch/file-server.fixture.ts';
 import { mapEach, readList } from '../../local/api.ts';
-import { makeExchangeTables } from '../../src/plan-files/cms/state-exchanges.fixture.ts';
+import { type ExchangeMarket, makeExchangeTables } from '../../src/plan-files/cms/state-exchanges.fixture.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
 import { api, call, instance, token } from '../support/planbase.ts';
@@ -68,13 +68,17 @@ server.publish(
   'GEOID_ZCTA5_20|GEOID_COUNTY_20|AREALAND_PART\n77004|48201|1000\n',
 );
 
-for (const [name, market] of Object.entries({
-  'newjerseysbepuf2026.zip': { state: 'NJ', counties: ['34029'] },
-  'nevadasbepuf2026.zip': { state: 'NV', counties: ['32003'], ratingAreas: [1, 2] },
-})) {
-  const tables = Object.entries(makeExchangeTables(market)).map(([file, text]) => [file, Buffer.from(text)]);
+/** @param without the HIOS ID of an insurer whose rows are left out */
+function publishExchange(name: string, market: ExchangeMarket, without = 'none') {
+  const tables = Object.entries(makeExchangeTables(market)).map(([file, text]) => {
+    const rows = text.split('\n').filter((row) => !row.includes(without));
+    return [file, Buffer.from(rows.join('\n'))];
+  });
   server.publish(name, zipSync(Object.fromEntries(tables)));
 }
+
+publishExchange('newjerseysbepuf2026.zip', { state: 'NJ', counties: ['34029', '34001'] });
+publishExchange('nevadasbepuf2026.zip', { state: 'NV', counties: ['32003'], ratingAreas: [1, 2] });
 
 /** Never without `--base-url`, which keeps all requests on the test's server. */
 function runFetch(args: readonly string[], env: Record<string, string> = {}) {
@@ -177,4 +181,17 @@ test('state-based exchanges are fetched together, and their insurers are told ap
         { issuer: 'Insurer 22222', premium: 500 },
       ],
     });
+});
+
+test('a corrected archive withdraws a county, and an insurer once that is confirmed', async () => {
+  publishExchange('newjerseysbepuf2026.zip', { state: 'NJ', counties: ['34029'] }, '11111');
+  const listPremiums = () =>
+    mapEach(['34029', '34001'], async (county) =>
+      (await quote({ county, planYear: 2026 })).items.map(({ premium }) => premium),
+    );
+  const { code, errors } = await runFetch(['2026', '--state', 'NJ']);
+  expect([code, errors]).toEqual([1, expect.stringContaining('--remove-missing')]);
+  expect((await listPremiums()).flat()).toEqual([400, 500, 400, 500]);
+  expect((await runFetch(['2026', '--state', 'NJ', '--remove-missing', '--wait'])).code).toBe(0);
+  expect(await listPremiums()).toEqual([[500], []]);
 });
