@@ -65,7 +65,12 @@ module.exports = {
     {
       name: 'nothing-imports-a-route',
       severity: 'error',
-      from: { path: '^src/', pathNot: '^src/(routes/|roles/api\\.ts$|handlers/|explore/|plan-files/|plan/)' },
+      comment: 'a restore borrows the validators, to refuse what the contract does not know',
+      from: {
+        path: '^src/',
+        pathNot:
+          '^src/(routes/|roles/api\\.ts$|handlers/|explore/|plan-files/|plan/|maintenance/backup/unknown-records\\.ts$)',
+      },
       to: { path: '^src/routes/' },
     },
     {

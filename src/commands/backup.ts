@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { Failure } from '../lib/failure.ts';
 import { counting, type OnProgress, backup as writeBackup } from '../maintenance/backup/backup.ts';
 import { BackupError, type Manifest, readManifest, verifyFiles } from '../maintenance/backup/folder.ts';
 import { restoreHistory, restore as restoreStore } from '../maintenance/backup/restore.ts';
@@ -12,12 +13,12 @@ export const backup = defineCommand(
   'back up all plans and their history',
   {
     purpose:
-      'Writes a point-in-time backup of the store to a folder: plans, history, idempotency keys, dead letters, and ' +
-      'the change feed. Writes can continue while it runs. If the folder has an earlier backup, this one replaces ' +
-      'it and adds only the new history. See docs/backup.md.',
+      'Writes a point-in-time backup of the store to a folder: plans, history, market declarations, idempotency ' +
+      'keys, dead letters, and the change feed. Writes can continue while it runs. If the folder has an earlier ' +
+      'backup, this one replaces it and adds only the new history. See docs/backup.md.',
     operands: [['DIR', 'The folder. It is created if necessary.']],
     exitCodes:
-      '0 success, 1 the folder cannot be used, 2 invalid options, 3 an engine is unreachable, 130 interrupted.',
+      '0 success, 1 the folder or the store cannot be used, 2 invalid options, 3 an engine is unreachable, 130 interrupted.',
     examples: ['backup /var/backups/planbase'],
   },
   ({ operands, env }) => {
@@ -27,7 +28,11 @@ export const backup = defineCommand(
         const manifest = await withEngines(config, (engines) =>
           writeBackup(engines, folder, signal, onProgress),
         );
-        return `The backup is complete: ${describe(manifest)}, in ${folder}.`;
+        const complete = `The backup is complete: ${describe(manifest)}, in ${folder}.`;
+        // Reading the whole history again would cost more than the backup.
+        const files = manifest.files.filter(({ name }) => name.startsWith('store-'));
+        const unknown = await describeUnknown(folder, { ...manifest, files }, signal);
+        return unknown === undefined ? complete : `${complete}\n${unknown}`;
       }),
     );
   },
@@ -42,7 +47,7 @@ export const restore = defineCommand(
       'interrupted, run the same command again to resume. See docs/backup.md.',
     operands: [['DIR', 'The folder with the backup.']],
     options: {
-      check: { text: 'Only check whether the backup is complete and undamaged.' },
+      check: { text: 'Only check that the backup is undamaged and that this version can restore it.' },
       history: {
         text: 'Only add missing history, for example after losing Elasticsearch. The store can stay in use.',
       },
@@ -58,6 +63,9 @@ export const restore = defineCommand(
         const manifest = await readManifest(folder);
         if (manifest === undefined) throw new BackupError(`There is no complete backup in ${folder}.`);
         await verifyFiles(folder, manifest, signal);
+        const unknown = await describeUnknown(folder, manifest, signal);
+        if (unknown !== undefined)
+          throw new BackupError(`${unknown} Nothing was written. Use that version, or an earlier backup.`);
         if (check) return `The backup is undamaged: ${describe(manifest)}, in ${folder}.`;
         const source = { folder, manifest, counted: counting(signal, onProgress) };
         await withEngines(config, (engines) => (history ? restoreHistory : restoreStore)(engines, source));
@@ -67,6 +75,16 @@ export const restore = defineCommand(
     );
   },
 );
+
+async function describeUnknown(folder: string, manifest: Manifest, signal: AbortSignal) {
+  // Loads the validators, which would delay every command.
+  const { findUnknown } = await import('../maintenance/backup/unknown-records.ts');
+  const unknown = await findUnknown(folder, manifest, signal);
+  return (
+    unknown &&
+    `Only a newer version of Planbase can restore this backup, because it has data that this one does not know: ${unknown}.`
+  );
+}
 
 function readFolder([folder, ...more]: readonly string[]): string {
   if (folder === undefined || more.length > 0) throw new UsageError('Specify one folder.');
@@ -90,7 +108,7 @@ export async function orFault(work: () => Promise<number>): Promise<number> {
   } catch (error) {
     // Only the file system throws errors of the system here: those of the engines are failures.
     const isOfFolder = error instanceof Error && 'syscall' in error;
-    if (!isOfFolder && !(error instanceof BackupError)) throw error;
+    if (!isOfFolder && !(error instanceof Failure && error.code === 'backup')) throw error;
     console.error(isOfFolder ? `The folder cannot be used: ${error.message}` : error.detail);
     return exitCodes.failure;
   }

@@ -7,6 +7,7 @@ import { makeRevision, parseChange, type Revision } from './feed/stream.ts';
 import { UnreadableEntryError } from './feed/unreadable.ts';
 import { type PlanState, readLiving } from './indexing/audit.ts';
 import { call } from './library.ts';
+import { requireKnownChange, requireKnownKeys } from './unknown-data.ts';
 
 /** Reads a store for a backup, and writes it again. `src/maintenance/backup/` describes what belongs together. */
 
@@ -26,7 +27,8 @@ async function patiently<T>(request: () => Promise<T>): Promise<T> {
       return await request();
     } catch (error) {
       const failure = error instanceof Failure ? error : asFailure(error);
-      if (!(failure instanceof Failure) || failures === maxFailures) throw failure;
+      if (!(failure instanceof Failure) || failure.code === 'backup' || failures === maxFailures)
+        throw failure;
       await Bun.sleep(backoffMs(failures));
     }
   }
@@ -65,7 +67,7 @@ export interface ChangePage {
 
 /**
  * Reads the next changes of all organisations. If a change after the position is no longer in the stream, returns the
- * oldest position from which all are. Throws `Failure('unavailable')`.
+ * oldest position from which all are. Throws `Failure`.
  */
 export async function readChanges(store: Store, position: number): Promise<ChangePage | { oldest: number }> {
   // The function returns one of these three words first.
@@ -77,7 +79,9 @@ export async function readChanges(store: Store, position: number): Promise<Chang
   const records = await Promise.all(
     inGroups(rest, 3).map(async ([revision = '', change = '', body = '']) => {
       try {
-        return { kind: 'change' as const, ...makeRevision(parseChange(change, revision), revision, body) };
+        const metadata = parseChange(change, revision);
+        requireKnownChange(metadata, revision);
+        return { kind: 'change' as const, ...makeRevision(metadata, revision, body) };
       } catch (error) {
         if (!(error instanceof UnreadableEntryError)) throw error;
         // The entry is damaged, but not the plan that it has changed.
@@ -109,17 +113,32 @@ function toRecord({ plan, revision, org, actor, atMs: at, trace, body }: PlanSta
   return [{ kind: 'plan', plan, revision: Number(revision), org, actor, at, trace, body }];
 }
 
+/** Yields the keys that begin with a prefix. */
+async function* scan({ redis }: Store, prefix: string): AsyncGenerator<string[]> {
+  let cursor = '0';
+  do {
+    const [next, keys] = await patiently(() => redis.scan(cursor, 'MATCH', `${prefix}*`, 'COUNT', scanKeys));
+    if (keys.length > 0) yield keys;
+    cursor = next;
+  } while (cursor !== '0');
+}
+
+/** Throws `Failure` if a backup would leave out a key or field that this version does not know. */
+export async function requireKnownStore(store: Store): Promise<void> {
+  for await (const keys of scan(store, store.names.key('')))
+    await patiently(() => requireKnownKeys(store, keys));
+}
+
 const keyPrefix = 'idempotency:';
 
 /** Yields the idempotency keys of writes up to a position. Throws `Failure('unavailable')`. */
 export async function* readIdempotencyKeys(
-  { redis, names }: Store,
+  store: Store,
   position: number,
 ): AsyncGenerator<readonly KeyRecord[]> {
-  const root = names.key(keyPrefix);
-  for (let cursor = '0'; ; ) {
-    const [next, keys] = await patiently(() => redis.scan(cursor, 'MATCH', `${root}*`, 'COUNT', scanKeys));
-    const values = keys.length === 0 ? [] : await patiently(() => redis.mget(keys));
+  const root = store.names.key(keyPrefix);
+  for await (const keys of scan(store, root)) {
+    const values = await patiently(() => store.redis.mget(keys));
     yield keys.flatMap((key, index): KeyRecord[] => {
       const value = values[index];
       // It has expired meanwhile.
@@ -129,8 +148,6 @@ export async function* readIdempotencyKeys(
       const isLater = Number(answer.revision ?? 0) > position;
       return isLater ? [] : [{ kind: 'key', name: key.slice(root.length), value }];
     });
-    if (next === '0') return;
-    cursor = next;
   }
 }
 

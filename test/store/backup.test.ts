@@ -13,6 +13,7 @@ import {
 } from '../../src/maintenance/backup/backup.ts';
 import { readManifest, readRecords, verifyFiles } from '../../src/maintenance/backup/folder.ts';
 import { writeToStore } from '../../src/maintenance/backup/restore.ts';
+import { findUnknown } from '../../src/maintenance/backup/unknown-records.ts';
 import { Names } from '../../src/names.ts';
 import { listNodes } from '../../src/plan/tree.ts';
 import { beginRestore, finishRestore } from '../../src/store/backup.ts';
@@ -22,6 +23,7 @@ import { identifyStore, readBirth } from '../../src/store/identity.ts';
 import { takeLease, trim } from '../../src/store/indexing/changes.ts';
 import { readPlan as readStored } from '../../src/store/reads.ts';
 import { upgradeStore } from '../../src/store/upgrade.ts';
+import { makeFolder } from '../support/at-end.ts';
 import { type Plan, planNumber } from '../support/plans.ts';
 import { freePort } from '../support/redis.ts';
 import { markRevisions, readStream } from '../support/store.ts';
@@ -144,11 +146,13 @@ test('a plan is in the backup although its change in the stream is damaged', asy
   expect((await contents(copy)).hashes).toEqual((await contents(store)).hashes);
 });
 
+// The history is not read while the stream has all changes.
+const search = openSearch([`http://127.0.0.1:${freePort()}`], 1_000);
+const backUp = (folder: string) => backup({ store, search }, folder, new AbortController().signal, () => {});
+
 test('a folder keeps its backup if the store is another one or has lost its data, or another backup is running', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'planbase-backup-'));
-  // The history is not read while the stream has all changes.
-  const search = openSearch([`http://127.0.0.1:${freePort()}`], 1_000);
-  const run = () => backup({ store, search }, folder, new AbortController().signal, () => {});
+  const run = () => backUp(folder);
   try {
     await identifyStore(store, 'id');
     await create('p');
@@ -169,6 +173,30 @@ test('a folder keeps its backup if the store is another one or has lost its data
   }
 });
 
+test.each([
+  ['the key {planbase}:formularies:o', () => store.redis.set(store.names.key('formularies:o'), '[]')],
+  ['the field lock of {planbase}:plan:p', () => store.redis.hset(store.names.key('plan:p'), 'lock', '1')],
+  ['the property ticket of revision', addChangeWithTicket],
+])('a folder keeps its backup if a newer version has stored %s', async (unknown, write) => {
+  const folder = makeFolder();
+  await identifyStore(store, 'id');
+  await create('p');
+  const first = await backUp(folder);
+  await write();
+  // The lease of the first run ends a millisecond later.
+  await store.redis.del(store.names.key('lease:backup'));
+  await expect(backUp(folder)).rejects.toThrow(`would leave out: ${unknown}`);
+  expect(await readManifest(folder)).toEqual(first);
+});
+
+async function addChangeWithTicket(): Promise<void> {
+  const [[id, fields]] = await store.redis.xrange(store.names.changes, '-', '+');
+  // Only a new stream accepts the id of its one entry again.
+  await store.redis.del(store.names.changes);
+  const changed = fields.map((field) => field.replace('"previous"', '"ticket":1,"previous"'));
+  await store.redis.xadd(store.names.changes, id, ...changed);
+}
+
 const formats = join(import.meta.dir, 'backups');
 
 test.each(readdirSync(formats))('a backup of format %s can be restored', async (format) => {
@@ -176,6 +204,7 @@ test.each(readdirSync(formats))('a backup of format %s can be restored', async (
   const manifest = await readManifest(folder);
   if (manifest === undefined) throw new Error('the folder has no manifest');
   await verifyFiles(folder, manifest, new AbortController().signal);
+  expect(await findUnknown(folder, manifest, new AbortController().signal)).toBeUndefined();
   await beginRestore(store, manifest.at, { ...manifest, id: manifest.store });
   const read = async (kind: string) => {
     const name = manifest.files.find((file) => file.name.startsWith(kind))?.name ?? '';

@@ -17,6 +17,7 @@ import {
   readLetters,
   readMarkets,
   readPlans,
+  requireKnownStore,
 } from '../../store/backup.ts';
 import type { Store } from '../../store/connection.ts';
 import { mapRedisErrors } from '../../store/errors.ts';
@@ -108,6 +109,7 @@ async function write(engines: Engines, id: string, folder: string, counted: Coun
       `The store has lost its data since the backup in ${folder}. Restore that backup, or use another folder.`,
     );
   }
+  await requireKnownStore(engines.store);
   const first = await readFirstChanges(engines.store);
   const file = await writeRecords(
     folder,

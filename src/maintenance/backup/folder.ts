@@ -19,7 +19,7 @@ import { Failure } from '../../lib/failure.ts';
  */
 const backupFormat = 1;
 const manifestName = 'manifest.json';
-const fileNames = /^(store|history)-\d+\.jsonl\.gz$/;
+export const fileNames = /^(store|history)-\d+\.jsonl\.gz$/;
 
 /** A complete file of a backup. */
 export interface BackupFile {

@@ -207,7 +207,7 @@ export function parseChange(text: string, revision: number | string): ChangeMeta
   return change as ChangeMetadata;
 }
 
-const operations: ReadonlySet<unknown> = new Set(['create', 'replace', 'patch', 'delete', 'touch']);
+export const operations: ReadonlySet<unknown> = new Set(['create', 'replace', 'patch', 'delete', 'touch']);
 const isText = (value: unknown): boolean => typeof value === 'string';
 const isDecimal = (value: unknown): boolean => typeof value === 'string' && /^\d{1,16}$/.test(value);
 

@@ -1,0 +1,104 @@
+/**
+ * Finds what a newer version has written into a backup. A restore would drop it, or leave plans that this version
+ * refuses to edit. Values that are only invalid today, such as names with control characters, come from older versions
+ * and are restored.
+ */
+import { join } from 'node:path';
+import { type Check, checkMarketDeclaration, checkPlan } from '../../routes/generated/validators.js';
+import { operations, type Revision, type StatedByClient } from '../../store/feed/stream.ts';
+import type { BackupRecord } from './backup.ts';
+import { fileNames, type Manifest, readRecords } from './folder.ts';
+
+/** The names of a type's properties. The compiler refuses an incomplete list. */
+type Names<Type> = Readonly<Record<keyof Type, true>>;
+
+const ofManifest: Names<Manifest> = {
+  format: true,
+  store: true,
+  prefix: true,
+  born: true,
+  position: true,
+  at: true,
+  files: true,
+};
+const ofPlan = {
+  kind: true,
+  plan: true,
+  revision: true,
+  org: true,
+  actor: true,
+  statedByClient: true,
+  at: true,
+  trace: true,
+  body: true,
+} as const;
+const ofRecords: { readonly [Each in BackupRecord as Each['kind']]: Names<Each> } = {
+  plan: ofPlan,
+  change: { ...ofPlan, previous: true, operation: true },
+  key: { kind: true, name: true, value: true },
+  letter: { kind: true, fields: true },
+  market: { kind: true, org: true, field: true, value: true },
+};
+const ofStated: Names<StatedByClient> = { onBehalfOf: true, reason: true };
+const letterFields = 6;
+
+/** Reads the files of a backup, which must be undamaged. Describes the first unknown thing, if there is one. */
+export async function findUnknown(
+  folder: string,
+  manifest: Manifest,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  for (const { name } of manifest.files) {
+    if (!fileNames.test(name)) return `the file ${name}`;
+    for await (const records of readRecords(join(folder, name))) {
+      signal.throwIfAborted();
+      for (const record of records) {
+        // The checksum shows that some version of `backup` has written it.
+        const unknown = findInRecord(
+          name.startsWith('history-') ? withoutPlan(record as Revision) : (record as BackupRecord),
+        );
+        if (unknown !== undefined) return unknown;
+      }
+    }
+  }
+  return findProperty(manifest, ofManifest, 'the manifest');
+}
+
+/**
+ * The history keeps plans as text, and nobody edits them. It also outlives a restore, so refusing its newer plans would
+ * make every backup after a rollback useless.
+ */
+const withoutPlan = ({ body: _, ...revision }: Revision): BackupRecord => ({ kind: 'change', ...revision });
+
+function findInRecord(record: BackupRecord): string | undefined {
+  if (!Object.hasOwn(ofRecords, record.kind)) return `a record of the kind ${record.kind}`;
+  const property = findProperty(record, ofRecords[record.kind], `a record of the kind ${record.kind}`);
+  if (property !== undefined || record.kind === 'key') return property;
+  if (record.kind === 'letter')
+    return record.fields.length > letterFields ? 'an extra field of a dead letter' : undefined;
+  if (record.kind === 'market') {
+    const [state, year, ...part] = record.field.split(':');
+    const declaration = { [part.join(':')]: JSON.parse(record.value) };
+    return findFault(checkMarketDeclaration, declaration, `the market ${state} ${year} of ${record.org}`);
+  }
+  const where = `revision ${record.revision} of the plan ${record.plan}`;
+  if (record.kind === 'change' && !operations.has(record.operation))
+    return `the operation ${record.operation} in ${where}`;
+  return (
+    findProperty(record.statedByClient ?? {}, ofStated, where) ??
+    (record.body === undefined ? undefined : findFault(checkPlan, JSON.parse(record.body), where))
+  );
+}
+
+function findProperty(value: object, known: object, where: string): string | undefined {
+  const name = Object.keys(value).find((each) => !Object.hasOwn(known, each));
+  return name === undefined ? undefined : `the property ${name} of ${where}`;
+}
+
+/** How the validators word a property, or a value of an enum, that the contract lacks. */
+const unknownWords = /^(is not an allowed property|has none of the expected properties|must be one of)/;
+
+function findFault(check: Check, value: unknown, where: string): string | undefined {
+  const fault = check(value).find(({ detail }) => unknownWords.test(detail));
+  return fault && `${fault.pointer} in ${where}`;
+}
