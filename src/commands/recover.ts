@@ -1,6 +1,8 @@
 import type { Engines } from '../engines.ts';
 import { findLost, type Lost, writeBack } from '../maintenance/backup/recover.ts';
+import { findUndeclaredMarkets } from '../maintenance/backup/undeclared-markets.ts';
 import { withEngines } from '../roles/engines.ts';
+import type { MarketName } from '../store/markets.ts';
 import { orFault } from './backup.ts';
 import { defineCommand, exitCodes } from './command.ts';
 import { withStoreConfig } from './with-config.ts';
@@ -12,21 +14,24 @@ export const recover = defineCommand(
     purpose:
       'Finds plans whose newest revision is in the history but not in the store: writes made after the backup that ' +
       'the store was restored from, or all plans if Redis lost its data. With --write, writes them again. Run it ' +
-      'while the Planbase processes are running. See docs/backup.md.',
+      'while the Planbase processes are running. The history has no market declarations, so the command names the ' +
+      'markets that you need to import again. See docs/backup.md.',
     options: {
       write: { text: 'Write the lost revisions. Without it, the command only lists them.' },
     },
     exitCodes:
-      '0 nothing was lost, or everything was recovered; 1 there are lost plans; 2 invalid options; 3 an engine is ' +
+      '0 no plan was lost, or all were recovered; 1 there are lost plans; 2 invalid options; 3 an engine is ' +
       'unreachable; 130 interrupted.',
     examples: ['recover', 'recover --write'],
   },
   ({ values, env }) =>
     withStoreConfig(env, (config, signal) =>
       orFault(() =>
-        withEngines(config, (engines) => {
+        withEngines(config, async (engines) => {
           engines.store.streamBytes = config.streamBytes;
-          return (values.write ? repeat : list)(engines, signal);
+          const code = await (values.write ? repeat : list)(engines, signal);
+          console.error(describeDeclarations(await findUndeclaredMarkets(engines.store, signal)));
+          return code;
         }),
       ),
     ),
@@ -53,6 +58,20 @@ async function list(engines: Engines, signal: AbortSignal): Promise<number> {
   if (count === 0) console.log('No plans are lost.');
   else console.log(`Lost plans: ${count}. Write them again with --write.`);
   return count === 0 ? exitCodes.success : exitCodes.failure;
+}
+
+function describeDeclarations(undeclared: readonly MarketName[]): string {
+  const markets = undeclared.map(({ org, state, planYear }) => `  ${org}  ${state} ${planYear}`);
+  return [
+    'Market declarations, crosswalks, and ZIP code tables are not in the history. If Redis lost data, those made ' +
+      'after the last backup are gone.',
+    ...(markets.length > 0
+      ? ['These markets have silver plans but no declaration, so they have no tax credit:']
+      : []),
+    ...markets,
+    'To get them back, recover the plans and then repeat the latest fetch or import of each market, with the same ' +
+      'files and options. If your own program declared a market, repeat its PATCH /v1/markets requests.',
+  ].join('\n');
 }
 
 interface Pass {

@@ -2,8 +2,11 @@ import { expect, test } from 'bun:test';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { $ } from 'bun';
+import { tree } from '../../src/es/generated/tree.ts';
 import { readManifest } from '../../src/maintenance/backup/folder.ts';
 import { Names } from '../../src/names.ts';
+import { listIds } from '../../src/plan/tree.ts';
+import { commit } from '../../src/store/commit.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { runCommand } from '../support/command.ts';
 import { expectHistory } from '../support/history.ts';
@@ -126,12 +129,16 @@ test('after the loss of all engines, a backup made during writes brings everythi
 test('writes after a backup are recovered from the history', async () => {
   const [changed, deleted, created, giver, heir] = Array.from({ length: 5 }, newPlan);
   if (!changed || !deleted || !created || !giver || !heir) throw new Error('unreachable');
+  Object.assign(created, { state: 'TX', planYear: 2026, metalLevel: 'Silver' });
+  const benchmarkPlans = [{ kind: 'silver', objectIds: [created.objectId] }];
+  const declare = () => request('PATCH', '/v1/markets/TX/2026', { benchmarkPlans });
   for (const plan of [changed, deleted, giver]) await planbase.create(plan);
   await succeed('backup', folder);
   const replace = (plan: Plan) => request('PUT', pathOf(plan), plan, { 'if-match': '*' });
   await replace({ ...changed, planType: 'changed after the backup' });
   await request('DELETE', pathOf(deleted), undefined, { 'if-match': '*' });
   await planbase.create(created);
+  await declare();
   // The heir can only be written when the giver is.
   const [moved, ...kept] = giver.linkedPlanServices;
   if (moved === undefined) throw new Error('the fixture has services');
@@ -155,7 +162,11 @@ test('writes after a backup are recovered from the history', async () => {
     expect(listed.lines.find((line) => line.startsWith(plan.objectId))).toContain(text);
   }
   expect((await request('GET', pathOf(created))).status).toBe(404);
-  expect((await succeed('recover', '--write')).length).toBe(5);
+  const written = await run('recover', '--write');
+  expect([written.code, written.lines.length]).toEqual([0, 5]);
+  expect(written.errors).toContain('no tax credit:\n  example.com  TX 2026\nTo get them back');
+  await declare();
+  expect((await run('recover')).errors).not.toContain('TX 2026');
 
   const read = async (plan: Plan) => (await request('GET', pathOf(plan))).json();
   expect(await read(changed)).toMatchObject({ planType: 'changed after the backup' });
@@ -256,6 +267,23 @@ test('a killed backup leaves the former one, and a killed restore can be continu
   for (const role of ['api', 'relay', 'history-consumer'] as const) await planbase.replace(role);
   await expectHistory(journal, roles.api.url);
   await planbase.expectConsistent();
+});
+
+test('a plan of a newer version is backed up with a warning, and the restore refuses it', async () => {
+  const plan = newPlan();
+  await planbase.create(plan);
+  const body = JSON.stringify({ ...plan, stars: 4 });
+  const write = { plan: plan.objectId, org: plan._org, actor: 'a', trace: '', objects: listIds(tree, plan) };
+  await commit(
+    redis.store,
+    { ...write, operation: 'replace', body, caller: { all: true }, ifMatch: '*' },
+    waitMs,
+  );
+  const newer = makeFolder();
+  expect((await succeed('backup', newer)).at(-1)).toMatch(/^Only a newer version .* \/stars in revision/);
+  const { code, errors } = await runCommand(['restore', newer], { ...settings, NAME_PREFIX: 'unused' });
+  expect([code, errors]).toEqual([1, expect.stringContaining('/stars in revision')]);
+  expect(await redis.store.redis.keys('{unused}*')).toEqual([]);
 });
 
 test('a damaged backup is refused before anything is written', async () => {
