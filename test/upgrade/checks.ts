@@ -1,5 +1,7 @@
 import { expect } from 'bun:test';
+import { join } from 'node:path';
 import { commit } from '../../src/store/commit.ts';
+import { makeFolder } from '../support/at-end.ts';
 import { runCommand } from '../support/command.ts';
 import { admin } from '../support/pipeline.ts';
 import { call, until } from '../support/planbase.ts';
@@ -8,6 +10,8 @@ import type { Change, RecordedStore } from './store.ts';
 /** Calls an API process of the store as an administrator. */
 export const request = (base: string, method: string, path: string, body?: unknown, headers = {}) =>
   call(method, path, { base, headers: { ...admin, ...headers }, ...(body !== undefined && { body }) });
+
+const backups = makeFolder();
 
 const pathOf = ({ plan }: Change) => `/v1/plans/${encodeURIComponent(plan)}`;
 
@@ -71,6 +75,13 @@ export async function expectHistory(store: RecordedStore, base: string): Promise
 export async function expectNoDifferences({ settings }: RecordedStore): Promise<void> {
   const { lines } = await runCommand(['audit', '--history'], settings);
   expect(lines.at(-1)).toBe('No differences.');
+}
+
+/** Checks that a backup knows all that the release has left in the store, and a restore all that is in the backup. */
+export async function expectRestorableBackup({ settings, names }: RecordedStore): Promise<void> {
+  const folder = join(backups, names.scope);
+  expect(await runCommand(['backup', folder], settings)).toMatchObject({ code: 0 });
+  expect(await runCommand(['restore', folder, '--check'], settings)).toMatchObject({ code: 0 });
 }
 
 /** Repeats a create with the idempotency key that it had when the store was recorded. */

@@ -1,8 +1,8 @@
-import { existsSync, mkdirSync } from 'node:fs';
-import { join, resolve } from 'node:path';
 import { Redis } from 'ioredis';
 import fixture from '../fixtures/plan.json' with { type: 'json' };
 import { until } from '../support/until.ts';
+import { checkOut } from './check-out.ts';
+import { importOrg, listImports } from './imports.ts';
 import type { Change, Line } from './store.ts';
 
 /*
@@ -11,15 +11,14 @@ import type { Change, Line } from './store.ts';
  *   bun test/upgrade/record.ts b2d8ee44 test/upgrade/stores/3-b2d8ee44.jsonl.gz
  *
  * The commit runs in a worktree of its own, by its own `./dev`. Its data has every operation, trimmed and pending
- * changes, removed and moved objects, deleted plans, idempotency keys, and a dead letter of each projection. A recorded
- * store never changes: a fault that it lacks belongs in a new file.
+ * changes, removed and moved objects, deleted plans, idempotency keys, market declarations, and a dead letter of each
+ * projection. A recorded store never changes: a fault that it lacks belongs in a new file.
  */
 const [commit = '', file = ''] = process.argv.slice(2);
 if (!/^[0-9a-f]{7,40}$/.test(commit) || file === '') {
   console.error('usage: bun test/upgrade/record.ts COMMIT FILE.jsonl.gz');
   process.exit(2);
 }
-const folder = resolve('.planbase/released', commit);
 const consumers = ['search-consumer-1', 'search-consumer-2', 'history-consumer'];
 const env = {
   ...process.env,
@@ -55,23 +54,11 @@ const premiums = [
   { ratingArea: 3, counties: ['48453'], familyPrices: { adult: 410.5, couple: 821 } },
 ];
 
-function run(command: readonly string[], cwd = folder): string {
-  const { exitCode, stdout } = Bun.spawnSync([...command], { cwd, env, stderr: 'inherit' });
-  if (exitCode !== 0) throw new Error(`${command.join(' ')} exited with ${exitCode}\n${stdout}`);
-  return stdout.toString().trim();
-}
-const dev = (...args: string[]) => run(['./dev', ...args]);
+const dev = checkOut(commit, env);
 
 /** Whether the recorded commit is this release or a later one. Earlier ones refuse its new properties. */
 const includes = (release: string) =>
   Bun.spawnSync(['git', 'merge-base', '--is-ancestor', release, commit]).success;
-
-if (!existsSync(folder)) {
-  run(['git', 'worktree', 'add', '--detach', folder, commit], '.');
-  mkdirSync(join(folder, '.planbase'));
-  // Saves the download of Elasticsearch.
-  run(['cp', '-r', resolve('.planbase/cache'), join(folder, '.planbase/cache')], '.');
-}
 
 try {
   dev('up', '--detach');
@@ -165,6 +152,9 @@ async function record(): Promise<Line[]> {
     state: 'TX',
   };
   if (includes('b7f022f6')) await create(withBenefits);
+  // Only the API receives an import's market declarations, so `record-imports.ts` cannot record them.
+  if (includes('c89f9deb'))
+    for (const { files } of listImports(commit)) dev('import', ...files, '--org', importOrg);
   await settled();
   const changes = await readChanges(redis);
   const functions = (await redis.call('FUNCTION', 'LIST', 'LIBRARYNAME', 'planbase_*')) as string[][];

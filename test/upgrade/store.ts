@@ -62,6 +62,7 @@ export const releases = [
   { format: 2, file: '2-91b6455.jsonl.gz' },
   { format: 2, file: '2-b7f022f6.jsonl.gz' },
   { format: 3, file: '3-b2d8ee44.jsonl.gz' },
+  { format: 3, file: '3-c89f9deb.jsonl.gz' },
 ] as const;
 
 /** A recorded store. */

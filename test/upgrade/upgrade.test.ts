@@ -7,6 +7,7 @@ import {
   expectNoDifferences,
   expectPlans,
   expectReplay,
+  expectRestorableBackup,
   latest,
   request,
   untilComplete,
@@ -60,6 +61,7 @@ for (const { format, file } of releases) {
     await untilComplete(store);
     await expectHistory(store, url);
     if (format >= 3) await expectPremium(url);
+    await expectRestorableBackup(store);
 
     for (const { plan, revision, body } of latest(store).filter(({ body }) => body !== '')) {
       const headers = {

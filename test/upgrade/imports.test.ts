@@ -1,0 +1,82 @@
+import { expect, test } from 'bun:test';
+import { basename, join } from 'node:path';
+import { makeFolder } from '../support/at-end.ts';
+import { readEnd } from '../support/command.ts';
+import { importAll } from '../support/imports.ts';
+import { token } from '../support/planbase.ts';
+import { latest, request } from './checks.ts';
+import { importOrg, listImports } from './imports.ts';
+import { releases, restore } from './store.ts';
+
+const folder = makeFolder();
+
+/** What today's import reads from the CMS files, and these releases did not. */
+const ofBoth = [
+  'ehbShare',
+  'offeredTo',
+  'familyOutOfPocketLimitPerPerson',
+  'isExcludedFromOutOfPocketLimit',
+  'freeVisits',
+  'maxCoinsurance',
+];
+const additions = { b7f022f6: [...ofBoth, 'variant', 'birthCost'], b2d8ee44: ofBoth };
+
+/** Runs today's command, as the user who has imported the recorded plans. */
+async function runImport(base: string, org: string, ...args: string[]): Promise<void> {
+  const command = ['cli/main.ts', 'import', ...args, '--url', base, '--token', await token({ org })];
+  const child = Bun.spawn([process.execPath, ...command], { stdio: ['ignore', 'pipe', 'pipe'] });
+  const { code, errors } = await readEnd(child);
+  expect(code, errors).toBe(0);
+}
+
+/** Returns the plans of an organization, with their revisions. */
+async function readPlans(base: string, org: string) {
+  const text = await (await request(base, 'GET', '/v1/exports?hasRevisions=true')).text();
+  const plans = Bun.JSONL.parse(text).filter(({ plan }) => plan._org === org);
+  return plans.sort((a, b) => a.plan.objectId.localeCompare(b.plan.objectId));
+}
+
+/** Lists the names of added properties, and the paths of all other differences. */
+function compare(before: unknown, after: unknown, path = ''): string[] {
+  if (before === undefined) return [path.replace(/.*\//, '')];
+  if (typeof before !== 'object' || typeof after !== 'object') return before === after ? [] : [path];
+  const names = Object.keys({ ...before, ...after });
+  return names.flatMap((name) => compare(before[name], after[name], `${path}/${name}`));
+}
+
+for (const { file } of releases) {
+  test.concurrent(`repeating the imports of ${file} changes nothing`, async () => {
+    await using store = await restore(file);
+    const { url } = await store.start('api');
+
+    // All releases stored JSON as it was given.
+    const stored = await readPlans(url, 'example.com');
+    const given = latest(store).filter(({ org, body }) => org === 'example.com' && body !== '');
+    const json = join(folder, `${store.commit}.ndjson`);
+    await Bun.write(json, given.map(({ body }) => `${body}\n`).join(''));
+    await runImport(url, 'example.com', json);
+    expect(stored).toHaveLength(given.length);
+    expect(await readPlans(url, 'example.com')).toEqual(stored);
+
+    for (const { kind, files, recorded } of listImports(store.commit)) {
+      const plans = await Bun.file(recorded).text();
+      for (const { status } of await importAll(`${url}/v1/imports`, await token({ org: importOrg }), plans))
+        expect(status).toBeLessThan(300);
+      // A failed import writes a report next to its file.
+      const copies = files.map((path) => join(folder, store.commit, basename(path)));
+      await Promise.all(copies.map((copy, index) => Bun.write(copy, Bun.file(files[index]))));
+
+      let before = await readPlans(url, importOrg);
+      if (kind === 'cms' && store.commit in additions) {
+        await runImport(url, importOrg, ...copies, '--replace');
+        const after = await readPlans(url, importOrg);
+        const [former, current] = [before, after].map((lines) => lines.map(({ plan }) => plan));
+        expect(new Set(compare(former, current))).toEqual(new Set(additions[store.commit]));
+        before = after;
+      }
+      await runImport(url, importOrg, ...copies);
+      await runImport(url, importOrg, ...copies, '--replace');
+      expect(await readPlans(url, importOrg)).toEqual(before);
+    }
+  });
+}
