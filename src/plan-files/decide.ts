@@ -32,8 +32,8 @@ export async function decideNew(
 ): Promise<Decision> {
   const { objectId } = stated;
   const { plan, cells } = mergeStated(stated, undefined, rules);
-  // The API compares bytes. An export may word prices differently, and stored rates may be in another order.
-  const mayLookDifferent = stated.revision !== undefined || (plan?.premiums?.length ?? 0) > 1;
+  // The API compares bytes, but an export may word prices differently, and earlier versions stored rates differently.
+  const mayLookDifferent = stated.revision !== undefined || plan?.premiums !== undefined;
   const found =
     (compares || mayLookDifferent) && (await stored?.isReadable()) && (await stored?.find(objectId, plan));
   if (found) {
