@@ -3,6 +3,7 @@ import { emitClient } from './emit/client.ts';
 import { emitHandlers, type Imports } from './emit/handlers.ts';
 import { emitHeaders } from './emit/headers.ts';
 import { emitMapping, emitTree } from './emit/index.ts';
+import { emitInputs } from './emit/inputs.ts';
 import { emitMessageTypes, emitSchema } from './emit/messages.ts';
 import { listSchemas, nameSchemas } from './emit/names.ts';
 import { emitProblems, fillProblems } from './emit/problems.ts';
@@ -49,9 +50,10 @@ export async function generate(
     [`${routes}/client.ts`, emitClient(model)],
     [`${routes}/handlers.ts`, emitHandlers(model, imports)],
     [`${routes}/headers.ts`, emitHeaders(model)],
+    [`${routes}/inputs.ts`, emitInputs(model, names)],
     [`${routes}/openapi.json`, `${JSON.stringify(source.root, null, 2)}\n`],
     [`${routes}/problems.ts`, emitProblems(model)],
-    [`${routes}/routes.ts`, emitRoutes(model, names, imports)],
+    [`${routes}/routes.ts`, emitRoutes(model, imports)],
     [`${routes}/types.ts`, await emitTypes(source)],
     [`${routes}/validators.d.ts`, emitValidatorTypes(names)],
     [`${routes}/validators.js`, await emitValidators(model, names, source)],

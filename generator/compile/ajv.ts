@@ -35,6 +35,8 @@ export function createAjv(strict = true): Ajv2020 {
     logger: false,
     code: { source: true, esm: true, lines: true },
   });
+  // The contract cannot use `unevaluatedProperties`, and its bookkeeping keeps bundlers from dropping unused validators.
+  ajv.opts.unevaluated = false;
   ajvFormats.default(ajv);
   const keyword = 'additionalProperties';
   const definition = ajv.getKeyword(keyword);

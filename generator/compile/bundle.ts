@@ -19,7 +19,7 @@ export async function bundle(
     "import { listFaults } from '../runtime/faults.js';",
     `const patternWords = ${JSON.stringify(patternWords)};`,
     ...Object.keys(exported).map(
-      (name) => `export const ${name} = listFaults(compiled.${name}, patternWords);`,
+      (name) => `export const ${name} = /* @__PURE__ */ listFaults(compiled.${name}, patternWords);`,
     ),
   ].join('\n');
   // Ajv copies all earlier errors for each invalid part. This is quadratic, and a client may send many invalid parts.

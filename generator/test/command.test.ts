@@ -27,7 +27,7 @@ test('--check lists missing, changed and obsolete files, and a new run gives ide
   const { folder } = written;
   expect(await run(folder, ...options)).toEqual({
     code: 0,
-    output: '17 files from openapi.yaml, 17 changed\n',
+    output: '18 files from openapi.yaml, 18 changed\n',
   });
   const files = await readAll(folder);
   await writeFile(join(folder, 'a/mine.ts'), 'export {};\n');
@@ -37,7 +37,7 @@ test('--check lists missing, changed and obsolete files, and a new run gives ide
   expect(code).toBe(1);
   expect(output.match(/^a\/\w+\.ts/gm)).toEqual(['a/old.ts', 'a/problems.ts', 'a/types.ts']);
 
-  expect((await run(folder, ...options)).output).toBe('17 files from openapi.yaml, 3 changed\n');
+  expect((await run(folder, ...options)).output).toBe('18 files from openapi.yaml, 3 changed\n');
   expect([...(await readAll(folder))]).toEqual([...files.set('a/mine.ts', 'export {};\n')].sort());
 });
 

@@ -4,6 +4,8 @@ export interface FailureOptions extends ErrorOptions {
   readonly retryAfterS?: number;
   /** The cause for the log, such as `redis: NOPERM`. Must not contain anything that a client sent. */
   readonly reason?: string;
+  /** Further properties of the problem, such as `errors`. */
+  readonly members?: object;
 }
 
 /**
@@ -18,6 +20,7 @@ export class Failure extends Error {
   readonly detail: string;
   readonly retryAfterS: number | undefined;
   readonly reason: string | undefined;
+  readonly members: object | undefined;
 
   constructor(code: string, detail: string, options: FailureOptions = {}) {
     super(`${code}: ${detail}`, options.cause === undefined ? {} : { cause: options.cause });
@@ -25,5 +28,6 @@ export class Failure extends Error {
     this.detail = detail;
     this.retryAfterS = options.retryAfterS;
     this.reason = options.reason;
+    this.members = options.members;
   }
 }

@@ -1,12 +1,12 @@
-import type { Crosswalk } from '../plan/crosswalk.ts';
-import type { Market } from '../plan/market.ts';
+import { inTurns } from '../lib/in-turns.ts';
+import { loadZipCodes } from '../places/load-zip-codes.ts';
 import type { RateCard } from '../plan/rate-card.ts';
-import type { StateMarket } from '../plan/state-market.ts';
-import type { MarketName } from '../store/markets.ts';
+import type { Markets } from '../quoting/markets.ts';
 import { CountyCards } from './county-cards.ts';
 import { CountyYears } from './county-years.ts';
 import type { Entry } from './entry.ts';
 import type { Holding, Lane } from './holding.ts';
+import { noYear } from './sale.ts';
 import { StateCrosswalk } from './state-crosswalk.ts';
 import { StateDeclaration } from './state-declaration.ts';
 import { StatePlans } from './state-plans.ts';
@@ -45,39 +45,32 @@ export class MarketReader {
     return (await this.#get(`cards ${county} ${planYear}`, create)).list();
   }
 
-  async market(name: MarketName, county: string): Promise<Market> {
-    const declaration = await this.#declaration(name);
-    return declaration.toMarket(county, await this.cards(county, name.planYear));
-  }
-
-  /** @param fips the first two digits of the state's counties */
-  async stateMarket(name: MarketName, fips: string, exchange: 'on' | 'any'): Promise<StateMarket> {
-    const { state, planYear } = name;
-    const read = async (variant: '00' | '01') => {
-      const create = () => new StatePlans({ state, fips, planYear, variant });
-      return (await this.#get(`plans ${state} ${planYear} ${variant}`, create, 'states')).list();
+  /** Returns the markets of the organization that this reader was opened for, as the quoting operations read them. */
+  toMarkets(org: string): Markets {
+    // A new declaration changes the keys, and the former entries age out.
+    const { declarations, asker } = this.#deps;
+    return {
+      years: async (county) => (await this.years(county)).filter((year) => year !== noYear),
+      cards: (county, planYear) => this.cards(county, planYear),
+      statePlans: async (choice) => {
+        const key = `plans ${choice.state} ${choice.planYear} ${choice.variant}`;
+        return (await this.#get(key, () => new StatePlans(choice), 'states')).list();
+      },
+      declaration: async (state, planYear) => {
+        const key = `declaration ${state} ${planYear} ${declarations}`;
+        return (await this.#get(key, () => new StateDeclaration({ org, state, planYear }))).toMarket;
+      },
+      crosswalk: async (state, planYear) => {
+        const key = `crosswalk ${state} ${planYear} ${declarations}`;
+        return (await this.#get(key, () => new StateCrosswalk({ org, state, planYear }))).rows;
+      },
+      zipCodes: loadZipCodes,
+      countiesOf: async (state, zipCode) => {
+        const key = `zip-codes ${state} ${declarations}`;
+        return (await this.#get(key, () => new StateZipCodes(org, state))).counties.get(zipCode) ?? [];
+      },
+      inTurns: (steps) => inTurns(steps, asker.signal),
     };
-    const declaration = await this.#declaration(name);
-    const plans = [...(await read('01')), ...(exchange === 'any' ? await read('00') : [])];
-    return { planYear, plans, toMarket: (county, cards) => declaration.toMarket(county, cards) };
-  }
-
-  /** Returns the counties that are declared for a ZIP code together with the plans of a state. */
-  async countiesOf(org: string, state: string, zipCode: string): Promise<readonly string[]> {
-    const key = `zip-codes ${state} ${this.#deps.declarations}`;
-    return (await this.#get(key, () => new StateZipCodes(org, state))).counties.get(zipCode) ?? [];
-  }
-
-  /** Returns the successors, in `name.planYear`, of the plans of the year before. */
-  async crosswalk(name: MarketName): Promise<Crosswalk> {
-    const key = `crosswalk ${name.state} ${name.planYear} ${this.#deps.declarations}`;
-    return (await this.#get(key, () => new StateCrosswalk(name))).rows;
-  }
-
-  /** A new declaration changes the key, and the former entry ages out. */
-  #declaration(name: MarketName): Promise<StateDeclaration> {
-    const key = `declaration ${name.state} ${name.planYear} ${this.#deps.declarations}`;
-    return this.#get(key, () => new StateDeclaration(name));
   }
 
   async #get<Kind extends Entry>(key: string, create: () => Kind, lane: Lane = 'counties'): Promise<Kind> {

@@ -2,20 +2,12 @@ import { findStatePlans } from '../es/lists/state-plans.ts';
 import { Failure } from '../lib/failure.ts';
 import { variantLabels } from '../plan/id.ts';
 import { type PlanCard, toPlanCard } from '../plan/rate-card.ts';
+import type { StateChoice } from '../quoting/markets.ts';
 import { readUnindexed } from '../store/markets.ts';
 import type { Change } from './change.ts';
 import type { Entry, Source } from './entry.ts';
 import { maxCardBytes, maxCountyPlans, readPlans, toBounds } from './find-plans.ts';
 import { isSoldInState, type Sale, toSale } from './sale.ts';
-
-export interface StateChoice {
-  readonly state: string;
-  /** The first two digits of the state's counties. */
-  readonly fips: string;
-  readonly planYear: number;
-  /** On the exchange or off it. The other variants have the same premiums, and are four fifths of all. */
-  readonly variant: '00' | '01';
-}
 
 const tooManyPlans = (): Failure =>
   new Failure(

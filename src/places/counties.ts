@@ -38,24 +38,14 @@ export function toCounties(code: string): County[] {
   return (replacements[code] ?? [code]).flatMap((each) => counties.get(each) ?? []);
 }
 
-const neighborsOf = (county: string): string[] =>
-  (neighbors as Readonly<Record<string, string>>)[county]?.split(' ') ?? [];
-
 const statesByFips = new Map([...counties.values()].map(({ county, state }) => [county.slice(0, 2), state]));
 
 export const stateOfCounty = (county: string): string | undefined => statesByFips.get(county.slice(0, 2));
 
-const nearStates = new Map<string, readonly string[]>();
+const neighboringStates: Readonly<Record<string, readonly string[]>> = neighbors;
 
-/** Returns the states that a ZIP code of a county could reach: those with at most one other county in between. */
-export function listNearStates(county: string): readonly string[] {
-  const known = nearStates.get(county);
-  if (known !== undefined) return known;
-  const near = [county, ...neighborsOf(county)].flatMap((each) => [each, ...neighborsOf(each)]);
-  const states = [...new Set(near.flatMap((each) => stateOfCounty(each) ?? []))];
-  nearStates.set(county, states);
-  return states;
-}
+/** Returns a state and those that border it. */
+export const listNearStates = (state: string): string[] => [state, ...(neighboringStates[state] ?? [])];
 
 /** Returns the first two digits of a state's counties; undefined if there is no such state. */
 export const fipsOfState = (state: string): string | undefined =>

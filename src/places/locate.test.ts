@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
+import { loadZipCodes } from './load-zip-codes.ts';
 import { locate } from './locate.ts';
-import { loadZipCodes } from './zip-codes.ts';
 
 /** @param census by state: the counties that are declared for the ZIP code */
 const find = (address, census = {}) =>

@@ -21,11 +21,14 @@ export interface Address {
 
 /** What is known about ZIP codes. */
 export interface Atlas {
-  /** The table of GeoNames. */
-  zipCodes(): Promise<ZipCodes>;
+  /** Returns the table of GeoNames, with at least the ZIP codes, or the keys of cities, that begin like this. */
+  zipCodes(start: string): Promise<ZipCodes>;
   /** Returns the Census Bureau's counties of a ZIP code, if they were loaded with the plans of this state. */
   countiesOf(state: string, zipCode: string): Promise<readonly string[]>;
 }
+
+/** FIPS codes from here on are those of the territories, which GeoNames lacks. */
+const firstOfTerritories = '60';
 
 /** Messages never repeat the ZIP code. */
 export async function locate({ county, zipCode }: Address, atlas: Atlas): Promise<Location> {
@@ -37,8 +40,7 @@ export async function locate({ county, zipCode }: Address, atlas: Atlas): Promis
       ? refuse('zipCode', 'Add a ZIP code or a county.')
       : choose(named, 'FIPS code');
 
-  const zipCodes = await atlas.zipCodes();
-  const main = zipCodes.findCity(zipCode)?.counties ?? [];
+  const main = (await atlas.zipCodes(zipCode)).findCity(zipCode)?.counties ?? [];
   const listed = await findCensusCounties(atlas, zipCode, named);
   if (county === undefined) {
     if (listed.length > 0) return choose(listed, 'ZIP code');
@@ -55,14 +57,13 @@ export async function locate({ county, zipCode }: Address, atlas: Atlas): Promis
       'zipCode',
       `This ZIP code is in ${listNames(listed)}, not in ${found.name}. Correct one of the two.`,
     );
-  // GeoNames lacks the territories.
-  const isUnknowable = main.length === 0 && zipCodes.countIn(found.county) === 0;
+  const isUnknowable = main.length === 0 && found.county >= firstOfTerritories;
   return isUnknowable ? found : { ...found, otherCounties: main.map(({ name }) => name) };
 }
 
 /**
  * Returns all counties of a ZIP code that the Census Bureau lists. The lists are loaded by state, and 137 ZIP codes cross a
- * state line, so it looks in each state that the ZIP code could reach.
+ * state line, so it looks in the neighboring states, too.
  *
  * @param named counties in which the ZIP code may be, too
  */
@@ -71,9 +72,9 @@ export async function findCensusCounties(
   zipCode: string,
   named: readonly County[] = [],
 ): Promise<County[]> {
-  const near = (await atlas.zipCodes()).findNear(zipCode);
+  const near = (await atlas.zipCodes(zipCode)).findNear(zipCode);
   const states = new Set([
-    ...near.flatMap(({ county }) => listNearStates(county)),
+    ...near.flatMap(({ state }) => listNearStates(state)),
     ...named.map(({ state }) => state),
   ]);
   const codes: string[] = [];

@@ -1,6 +1,7 @@
 /** Finds counties by what people type: a ZIP code, a city, a county's name or its FIPS code. */
 import { states } from '../plan/states.ts';
 import { type County, counties, toCounties } from './counties.ts';
+import { type Atlas, findCensusCounties } from './locate.ts';
 import { toKey, toWords } from './spelling.ts';
 import type { ZipCodes } from './zip-codes.ts';
 
@@ -31,22 +32,18 @@ function dropCountry(text: string): string[] {
   return words.length > 1 && ['us', 'usa'].includes(words.at(-1) ?? '') ? words.slice(0, -1) : words;
 }
 
-/**
- * Returns each county that a text may mean once, the most likely first.
- *
- * @param censusCounties all counties of the text's ZIP code, if the organization has the Census Bureau's list
- */
-export function matchPlaces(
-  zipCodes: ZipCodes,
-  text: string,
-  censusCounties: readonly County[] = [],
-): Place[] {
+/** Returns each county that a text may mean once, the most likely first. */
+export async function matchPlaces(atlas: Atlas, text: string): Promise<Place[]> {
   const zipCode = readZipCode(text);
   const words = dropCountry(text);
+  const zipCodes = await atlas.zipCodes(zipCode ?? toKey(words));
   const places =
     zipCode === undefined
       ? matchNames(zipCodes, words)
-      : [...matchZipCode(zipCodes, zipCode, censusCounties), ...matchFipsCode(words)];
+      : [
+          ...matchZipCode(zipCodes, zipCode, await findCensusCounties(atlas, zipCode)),
+          ...matchFipsCode(words),
+        ];
   const unique = new Map<string, Place>();
   for (const place of places) if (!unique.has(place.county)) unique.set(place.county, place);
   return [...unique.values()];

@@ -1,4 +1,4 @@
-/** `bun src/places/write-counties.ts`: writes the names and neighbors of all counties, from the Census Bureau's map. */
+/** `bun src/places/write-counties.ts`: writes the names of all counties and the neighbors of all states, from the Census Bureau's map. */
 import { fileURLToPath } from 'node:url';
 import { type states, toState } from '../plan/states.ts';
 
@@ -30,7 +30,11 @@ export async function describeCounties(): Promise<Readonly<Record<string, string
   });
   return {
     'counties.json': JSON.stringify(Object.fromEntries(names.toSorted(([, a], [, b]) => a.localeCompare(b)))),
-    'neighbors.json': JSON.stringify(findNeighbors(counties)),
+    'neighbors.json': JSON.stringify(
+      findNeighbors(
+        objects.states.geometries.map((shape) => ({ ...shape, id: stateCodes.get(shape.id) ?? '' })),
+      ),
+    ),
   };
 }
 
@@ -50,20 +54,14 @@ function toKind(state: string, number: number): string {
   return ['AK', 'AS', 'DC', 'GU', 'MP', 'PR', 'VI'].includes(state) || number === 510 ? '' : ' County';
 }
 
-/** Returns the counties that share a border with each county, separated by spaces. */
-function findNeighbors(counties: readonly Shape[]): Record<string, string> {
+/** Returns the states that share a border with each state. */
+function findNeighbors(shapes: readonly Shape[]): Record<string, string[]> {
   const listArcs = ({ arcs }: Shape) => arcs.flat(2).map((arc) => (arc < 0 ? ~arc : arc));
-  const sides = Map.groupBy(
-    counties.flatMap((county) => listArcs(county).map((arc) => ({ arc, id: county.id }))),
-    ({ arc }) => arc,
-  );
-  const neighbors: Record<string, string> = {};
-  for (const county of counties) {
-    const ids = new Set(listArcs(county).flatMap((arc) => sides.get(arc)?.map(({ id }) => id) ?? []));
-    ids.delete(county.id);
-    neighbors[county.id] = [...ids].toSorted().join(' ');
-  }
-  return neighbors;
+  const touches = (one: Shape, other: Shape) =>
+    !new Set(listArcs(one)).isDisjointFrom(new Set(listArcs(other)));
+  const listNeighbors = (shape: Shape) =>
+    shapes.filter((other) => other !== shape && touches(shape, other)).map(({ id }) => id);
+  return Object.fromEntries(shapes.map((shape) => [shape.id, listNeighbors(shape).toSorted()]));
 }
 
 if (import.meta.main) {

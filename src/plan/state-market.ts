@@ -1,5 +1,6 @@
 /** Divides a state into places within which neither the competitors nor their premiums differ. */
 import { type Crosswalk, toPlanId } from './crosswalk.ts';
+import type { ToMarket } from './declaration.ts';
 import { withoutMixing } from './fictional.ts';
 import type { Market } from './market.ts';
 import { coversAddress, type Place } from './premium.ts';
@@ -12,7 +13,7 @@ export interface StateMarket {
   /** In their on-exchange and off-exchange variants. Some may have no rates. */
   readonly plans: readonly PlanCard[];
   /** Adds what is declared about a county. */
-  readonly toMarket: (county: string, cards: readonly RateCard[]) => Market;
+  readonly toMarket: ToMarket;
 }
 
 /** A county, or the part of one that has a ZIP code. */

@@ -94,12 +94,12 @@ export class HttpProblemError extends Error {
 }
 
 /** Returns the answer to a failure of the layers below; undefined if the contract does not define its code. */
-export function answerToFailure({ code, detail, retryAfterS }: Failure): AnyAnswer | undefined {
+export function answerToFailure({ code, detail, retryAfterS, members }: Failure): AnyAnswer | undefined {
   if (!isProblemCode(code)) return undefined;
   // Without `Retry-After` (RFC 9110 §15.6.4), a client may retry at once.
   const afterS = retryAfterS ?? (problems[code].status === 503 ? 1 : undefined);
   const headers: HeaderValues = afterS === undefined ? {} : { 'retry-after': afterS };
-  return problem(code, { detail, headers });
+  return problem(code, { detail, ...members, headers });
 }
 
 function isProblemCode(code: string): code is ProblemCode {

@@ -3,7 +3,7 @@ import { Elysia } from 'elysia';
 import { bindHandlers, type ProtocolOptions, protocol } from '../protocol.ts';
 import { answers } from './answers.ts';
 import type { Handlers } from './handlers.ts';
-import * as checks from './validators.js';
+import * as inputs from './inputs.ts';
 
 /** Returns an Elysia plugin with a route for each operation. Handlers also get `context`. */
 export function createRoutes<Context>(
@@ -18,59 +18,15 @@ export function createRoutes<Context>(
       operation: { id: 'listPlans', path: '/v1/plans', answers: answers.listPlans, publicExcept: [] },
       scopes: ['plans:read'],
       produces: ['application/json'],
-      parameters: [
-        { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
-        { in: 'query', name: 'planType', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkListPlansQueryPlanType },
-        { in: 'query', name: 'objectId', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryObjectId },
-        { in: 'query', name: 'planYear', required: false, scalar: 'integer', list: true, fallback: undefined, check: checks.checkListPlansQueryPlanYear },
-        { in: 'query', name: 'state', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryState },
-        { in: 'query', name: 'market', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryMarket },
-        { in: 'query', name: 'metalLevel', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryMetalLevel },
-        { in: 'query', name: 'issuer', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryMetalLevel },
-        { in: 'query', name: 'attribute', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryAttribute },
-        { in: 'query', name: 'variant', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkListPlansQueryVariant },
-        { in: 'query', name: 'validOn', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkDay },
-        { in: 'query', name: 'county', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkCounty },
-        { in: 'query', name: 'zipCode', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkListPlansQueryZipCode },
-        { in: 'query', name: 'age', required: false, scalar: 'integer', list: true, fallback: undefined, check: checks.checkListPlansQueryAge },
-        { in: 'query', name: 'tobaccoAge', required: false, scalar: 'integer', list: true, fallback: undefined, check: checks.checkListPlansQueryAge },
-        { in: 'query', name: 'premiumMax', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkMonthlyPrice },
-        { in: 'query', name: 'service', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
-        { in: 'query', name: 'serviceName', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkWords },
-        { in: 'query', name: 'q', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkWords },
-        { in: 'query', name: 'copayMin', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
-        { in: 'query', name: 'copayMax', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
-        { in: 'query', name: 'deductibleMin', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
-        { in: 'query', name: 'deductibleMax', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
-        { in: 'query', name: 'outOfPocketLimitMin', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
-        { in: 'query', name: 'outOfPocketLimitMax', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
-        { in: 'query', name: 'serviceCopayMin', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
-        { in: 'query', name: 'serviceCopayMax', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
-        { in: 'query', name: 'serviceDeductibleMin', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
-        { in: 'query', name: 'serviceDeductibleMax', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
-        { in: 'query', name: 'createdFrom', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkDay },
-        { in: 'query', name: 'createdTo', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkDay },
-        { in: 'query', name: 'sort', required: false, scalar: 'string', list: false, fallback: 'objectId', check: checks.checkListPlansQuerySort },
-        { in: 'query', name: 'include', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryInclude },
-        { in: 'query', name: 'facets', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryFacets },
-        { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 20, check: checks.checkLimit },
-        { in: 'query', name: 'cursor', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
-        { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
-      ],
+      parameters: inputs.listPlansInput.parameters,
     })
     .post('/v1/plans', answer('createPlan'), {
       operation: { id: 'createPlan', path: '/v1/plans', answers: answers.createPlan },
       scopes: ['plans:write'],
       consumes: { required: true, mediaTypes: ['application/json'] },
       produces: ['application/json'],
-      parameters: [
-        { in: 'header', name: 'idempotency-key', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkIdempotencyKey },
-        { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
-        { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
-        { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
-        { in: 'query', name: 'isDryRun', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
-      ],
-      requestBody: { content: { 'application/json': checks.checkPlan }, bulk: 'POST /v1/imports' },
+      parameters: inputs.createPlanInput.parameters,
+      requestBody: inputs.createPlanInput.requestBody,
       parse: 'none',
     })
     .all('/v1/plans', () => undefined, {
@@ -85,11 +41,7 @@ export function createRoutes<Context>(
       operation: { id: 'suggest', path: '/v1/suggestions', answers: answers.suggest, publicExcept: [] },
       scopes: ['plans:read'],
       produces: ['application/json'],
-      parameters: [
-        { in: 'query', name: 'prefix', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkWords },
-        { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 10, check: checks.checkSuggestQueryLimit },
-        { in: 'query', name: 'include', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkSuggestQueryInclude },
-      ],
+      parameters: inputs.suggestInput.parameters,
     })
     .all('/v1/suggestions', () => undefined, {
       parse: 'none',
@@ -100,10 +52,8 @@ export function createRoutes<Context>(
       scopes: ['plans:read'],
       consumes: { required: true, mediaTypes: ['application/json'] },
       produces: ['application/json'],
-      parameters: [
-        { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
-      ],
-      requestBody: { content: { 'application/json': checks.checkQuoteRequest }, maxBytes: 393216, bulk: 'POST /v1/imports' },
+      parameters: inputs.createQuoteInput.parameters,
+      requestBody: inputs.createQuoteInput.requestBody,
       parse: 'none',
     })
     .all('/v1/quotes', () => undefined, {
@@ -115,10 +65,8 @@ export function createRoutes<Context>(
       scopes: ['plans:read'],
       consumes: { required: true, mediaTypes: ['application/json'] },
       produces: ['application/json'],
-      parameters: [
-        { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
-      ],
-      requestBody: { content: { 'application/json': checks.checkGroupQuoteRequest }, maxBytes: 2097152, bulk: 'POST /v1/imports' },
+      parameters: inputs.createGroupQuoteInput.parameters,
+      requestBody: inputs.createGroupQuoteInput.requestBody,
       parse: 'none',
     })
     .all('/v1/group-quotes', () => undefined, {
@@ -133,11 +81,7 @@ export function createRoutes<Context>(
       operation: { id: 'findPlaces', path: '/v1/places', answers: answers.findPlaces, publicExcept: [] },
       scopes: ['plans:read'],
       produces: ['application/json'],
-      parameters: [
-        { in: 'query', name: 'q', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkWords },
-        { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 10, check: checks.checkFindPlacesQueryLimit },
-        { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
-      ],
+      parameters: inputs.findPlacesInput.parameters,
     })
     .all('/v1/places', () => undefined, {
       parse: 'none',
@@ -148,10 +92,8 @@ export function createRoutes<Context>(
       scopes: ['plans:read'],
       consumes: { required: true, mediaTypes: ['application/json'] },
       produces: ['application/json'],
-      parameters: [
-        { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
-      ],
-      requestBody: { content: { 'application/json': checks.checkSearchRequest }, bulk: 'POST /v1/imports' },
+      parameters: inputs.searchPlansInput.parameters,
+      requestBody: inputs.searchPlansInput.requestBody,
       parse: 'none',
     })
     .all('/v1/search', () => undefined, {
@@ -162,30 +104,15 @@ export function createRoutes<Context>(
       operation: { id: 'getPlan', path: '/v1/plans/{objectId}', answers: answers.getPlan, publicExcept: ['asOf'] },
       scopes: ['plans:read'],
       produces: ['application/json'],
-      parameters: [
-        { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
-        { in: 'query', name: 'asOf', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkGetPlanQueryAsOf },
-        { in: 'header', name: 'if-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
-        { in: 'header', name: 'if-none-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
-        { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
-        { in: 'header', name: 'cache-control', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
-      ],
+      parameters: inputs.getPlanInput.parameters,
     })
     .put('/v1/plans/:objectId', answer('replacePlan'), {
       operation: { id: 'replacePlan', path: '/v1/plans/{objectId}', answers: answers.replacePlan },
       scopes: ['plans:write'],
       consumes: { required: true, mediaTypes: ['application/json'] },
       produces: ['application/json'],
-      parameters: [
-        { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
-        { in: 'header', name: 'if-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
-        { in: 'header', name: 'if-none-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
-        { in: 'header', name: 'idempotency-key', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkNextLink },
-        { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
-        { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
-        { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
-      ],
-      requestBody: { content: { 'application/json': checks.checkPlan } },
+      parameters: inputs.replacePlanInput.parameters,
+      requestBody: inputs.replacePlanInput.requestBody,
       parse: 'none',
     })
     .patch('/v1/plans/:objectId', answer('patchPlan'), {
@@ -196,30 +123,14 @@ export function createRoutes<Context>(
         mediaTypes: ['application/json', 'application/merge-patch+json', 'application/json-patch+json'],
       },
       produces: ['application/json'],
-      parameters: [
-        { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
-        { in: 'header', name: 'if-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
-        { in: 'header', name: 'if-none-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
-        { in: 'header', name: 'idempotency-key', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkNextLink },
-        { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
-        { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
-        { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
-      ],
-      requestBody: { content: { 'application/json': checks.checkPlanMerge, 'application/merge-patch+json': checks.checkMergePatch, 'application/json-patch+json': checks.checkJsonPatch } },
+      parameters: inputs.patchPlanInput.parameters,
+      requestBody: inputs.patchPlanInput.requestBody,
       parse: 'none',
     })
     .delete('/v1/plans/:objectId', answer('deletePlan'), {
       operation: { id: 'deletePlan', path: '/v1/plans/{objectId}', answers: answers.deletePlan },
       scopes: ['plans:write'],
-      parameters: [
-        { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
-        { in: 'header', name: 'if-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
-        { in: 'header', name: 'if-none-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
-        { in: 'header', name: 'idempotency-key', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkNextLink },
-        { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
-        { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
-        { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
-      ],
+      parameters: inputs.deletePlanInput.parameters,
     })
     .all('/v1/plans/:objectId', () => undefined, {
       parse: 'none',
@@ -235,9 +146,7 @@ export function createRoutes<Context>(
       operation: { id: 'getIndexing', path: '/v1/plans/{objectId}/indexing', answers: answers.getIndexing },
       scopes: ['plans:read'],
       produces: ['application/json'],
-      parameters: [
-        { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
-      ],
+      parameters: inputs.getIndexingInput.parameters,
     })
     .all('/v1/plans/:objectId/indexing', () => undefined, {
       parse: 'none',
@@ -247,12 +156,7 @@ export function createRoutes<Context>(
       operation: { id: 'listRevisions', path: '/v1/plans/{objectId}/revisions', answers: answers.listRevisions },
       scopes: ['plans:read'],
       produces: ['application/json'],
-      parameters: [
-        { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
-        { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 20, check: checks.checkLimit },
-        { in: 'query', name: 'cursor', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
-        { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
-      ],
+      parameters: inputs.listRevisionsInput.parameters,
     })
     .all('/v1/plans/:objectId/revisions', () => undefined, {
       parse: 'none',
@@ -262,10 +166,7 @@ export function createRoutes<Context>(
       operation: { id: 'getRevision', path: '/v1/plans/{objectId}/revisions/{revision}', answers: answers.getRevision },
       scopes: ['plans:read'],
       produces: ['application/json'],
-      parameters: [
-        { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
-        { in: 'path', name: 'revision', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkRevisionNumber },
-      ],
+      parameters: inputs.getRevisionInput.parameters,
     })
     .all('/v1/plans/:objectId/revisions/:revision', () => undefined, {
       parse: 'none',
@@ -279,15 +180,7 @@ export function createRoutes<Context>(
       operation: { id: 'undoRevision', path: '/v1/plans/{objectId}/revisions/{revision}/undo', answers: answers.undoRevision },
       scopes: ['plans:read', 'plans:write'],
       produces: ['application/json'],
-      parameters: [
-        { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
-        { in: 'path', name: 'revision', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkRevisionNumber },
-        { in: 'header', name: 'if-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
-        { in: 'header', name: 'idempotency-key', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkNextLink },
-        { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
-        { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
-        { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
-      ],
+      parameters: inputs.undoRevisionInput.parameters,
     })
     .all('/v1/plans/:objectId/revisions/:revision/undo', () => undefined, {
       parse: 'none',
@@ -301,12 +194,7 @@ export function createRoutes<Context>(
       operation: { id: 'getDifference', path: '/v1/plans/{objectId}/difference', answers: answers.getDifference },
       scopes: ['plans:read'],
       produces: ['application/json'],
-      parameters: [
-        { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
-        { in: 'query', name: 'from', required: false, scalar: 'integer', list: false, fallback: undefined, check: checks.checkRevisionNumber },
-        { in: 'query', name: 'to', required: false, scalar: 'integer', list: false, fallback: undefined, check: checks.checkRevisionNumber },
-        { in: 'query', name: 'with', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
-      ],
+      parameters: inputs.getDifferenceInput.parameters,
     })
     .all('/v1/plans/:objectId/difference', () => undefined, {
       parse: 'none',
@@ -316,12 +204,7 @@ export function createRoutes<Context>(
       operation: { id: 'getObject', path: '/v1/objects/{objectId}', answers: answers.getObject },
       scopes: ['plans:read'],
       produces: ['application/json'],
-      parameters: [
-        { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
-        { in: 'header', name: 'if-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
-        { in: 'header', name: 'if-none-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
-        { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
-      ],
+      parameters: inputs.getObjectInput.parameters,
     })
     .all('/v1/objects/:objectId', () => undefined, {
       parse: 'none',
@@ -331,22 +214,14 @@ export function createRoutes<Context>(
       operation: { id: 'getMarket', path: '/v1/markets/{state}/{planYear}', answers: answers.getMarket },
       scopes: ['plans:read'],
       produces: ['application/json'],
-      parameters: [
-        { in: 'path', name: 'state', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkState },
-        { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
-        { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
-      ],
+      parameters: inputs.getMarketInput.parameters,
     })
     .patch('/v1/markets/:state/:planYear', answer('declareMarket'), {
       operation: { id: 'declareMarket', path: '/v1/markets/{state}/{planYear}', answers: answers.declareMarket },
       scopes: ['plans:write'],
       consumes: { required: true, mediaTypes: ['application/json'] },
-      parameters: [
-        { in: 'path', name: 'state', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkState },
-        { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
-        { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
-      ],
-      requestBody: { content: { 'application/json': checks.checkMarketDeclaration } },
+      parameters: inputs.declareMarketInput.parameters,
+      requestBody: inputs.declareMarketInput.requestBody,
       parse: 'none',
     })
     .all('/v1/markets/:state/:planYear', () => undefined, {
@@ -361,18 +236,7 @@ export function createRoutes<Context>(
       operation: { id: 'listPositions', path: '/v1/markets/{state}/{planYear}/positions', answers: answers.listPositions },
       scopes: ['plans:read'],
       produces: ['application/json'],
-      parameters: [
-        { in: 'path', name: 'state', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkState },
-        { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
-        { in: 'query', name: 'age', required: false, scalar: 'integer', list: false, fallback: 40, check: checks.checkListPositionsQueryAge },
-        { in: 'query', name: 'market', required: false, scalar: 'string', list: false, fallback: 'individual', check: checks.checkListPositionsQueryMarket },
-        { in: 'query', name: 'quarter', required: false, scalar: 'integer', list: false, fallback: undefined, check: checks.checkListPositionsQueryQuarter },
-        { in: 'query', name: 'exchange', required: false, scalar: 'string', list: false, fallback: 'on', check: checks.checkListPositionsQueryExchange },
-        { in: 'query', name: 'metalLevel', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkWords },
-        { in: 'query', name: 'county', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkCounty },
-        { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
-        { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
-      ],
+      parameters: inputs.listPositionsInput.parameters,
     })
     .all('/v1/markets/:state/:planYear/positions', () => undefined, {
       parse: 'none',
@@ -382,11 +246,7 @@ export function createRoutes<Context>(
       operation: { id: 'changes', path: '/v1/changes', answers: answers.changes },
       scopes: ['plans:read'],
       produces: ['application/json', 'text/event-stream'],
-      parameters: [
-        { in: 'query', name: 'since', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
-        { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 100, check: checks.checkChangesLimit },
-        { in: 'header', name: 'last-event-id', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
-      ],
+      parameters: inputs.changesInput.parameters,
     })
     .all('/v1/changes', () => undefined, {
       parse: 'none',
@@ -396,7 +256,7 @@ export function createRoutes<Context>(
       operation: { id: 'getPipeline', path: '/v1/pipeline', answers: answers.getPipeline },
       scopes: ['plans:admin'],
       produces: ['application/json'],
-      parameters: [],
+      parameters: inputs.getPipelineInput.parameters,
     })
     .all('/v1/pipeline', () => undefined, {
       parse: 'none',
@@ -406,11 +266,7 @@ export function createRoutes<Context>(
       operation: { id: 'listDeadLetters', path: '/v1/dead-letters', answers: answers.listDeadLetters },
       scopes: ['plans:admin'],
       produces: ['application/json'],
-      parameters: [
-        { in: 'query', name: 'queue', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkWorkQueue },
-        { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 20, check: checks.checkLimit },
-        { in: 'query', name: 'cursor', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
-      ],
+      parameters: inputs.listDeadLettersInput.parameters,
     })
     .all('/v1/dead-letters', () => undefined, {
       parse: 'none',
@@ -420,16 +276,12 @@ export function createRoutes<Context>(
       operation: { id: 'getDeadLetter', path: '/v1/dead-letters/{deadLetterId}', answers: answers.getDeadLetter },
       scopes: ['plans:admin'],
       produces: ['application/json'],
-      parameters: [
-        { in: 'path', name: 'deadLetterId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkDeadLetterId },
-      ],
+      parameters: inputs.getDeadLetterInput.parameters,
     })
     .delete('/v1/dead-letters/:deadLetterId', answer('dropDeadLetter'), {
       operation: { id: 'dropDeadLetter', path: '/v1/dead-letters/{deadLetterId}', answers: answers.dropDeadLetter },
       scopes: ['plans:admin'],
-      parameters: [
-        { in: 'path', name: 'deadLetterId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkDeadLetterId },
-      ],
+      parameters: inputs.dropDeadLetterInput.parameters,
     })
     .all('/v1/dead-letters/:deadLetterId', () => undefined, {
       parse: 'none',
@@ -439,9 +291,7 @@ export function createRoutes<Context>(
       operation: { id: 'redriveDeadLetter', path: '/v1/dead-letters/{deadLetterId}/redrive', answers: answers.redriveDeadLetter },
       scopes: ['plans:admin'],
       produces: ['application/json'],
-      parameters: [
-        { in: 'path', name: 'deadLetterId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkDeadLetterId },
-      ],
+      parameters: inputs.redriveDeadLetterInput.parameters,
     })
     .all('/v1/dead-letters/:deadLetterId/redrive', () => undefined, {
       parse: 'none',
@@ -451,9 +301,7 @@ export function createRoutes<Context>(
       operation: { id: 'redriveDeadLetters', path: '/v1/dead-letter-redrives', answers: answers.redriveDeadLetters },
       scopes: ['plans:admin'],
       produces: ['application/json'],
-      parameters: [
-        { in: 'query', name: 'queue', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkWorkQueue },
-      ],
+      parameters: inputs.redriveDeadLettersInput.parameters,
     })
     .all('/v1/dead-letter-redrives', () => undefined, {
       parse: 'none',
@@ -463,7 +311,7 @@ export function createRoutes<Context>(
       operation: { id: 'startRebuild', path: '/v1/index-rebuilds', answers: answers.startRebuild },
       scopes: ['plans:admin'],
       produces: ['application/json'],
-      parameters: [],
+      parameters: inputs.startRebuildInput.parameters,
     })
     .all('/v1/index-rebuilds', () => undefined, {
       parse: 'none',
@@ -473,9 +321,7 @@ export function createRoutes<Context>(
       operation: { id: 'getRebuild', path: '/v1/index-rebuilds/{rebuildId}', answers: answers.getRebuild },
       scopes: ['plans:admin'],
       produces: ['application/json'],
-      parameters: [
-        { in: 'path', name: 'rebuildId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkRebuildId },
-      ],
+      parameters: inputs.getRebuildInput.parameters,
     })
     .all('/v1/index-rebuilds/:rebuildId', () => undefined, {
       parse: 'none',
@@ -486,14 +332,8 @@ export function createRoutes<Context>(
       scopes: ['plans:write'],
       consumes: { required: true, mediaTypes: ['application/x-ndjson'] },
       produces: ['application/x-ndjson'],
-      parameters: [
-        { in: 'query', name: 'existing', required: false, scalar: 'string', list: false, fallback: 'keep', check: checks.checkImportPlansQueryExisting },
-        { in: 'query', name: 'hasToken', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
-        { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
-        { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
-        { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
-      ],
-      requestBody: { content: { 'application/x-ndjson': undefined }, bulk: 'POST /v1/imports' },
+      parameters: inputs.importPlansInput.parameters,
+      requestBody: inputs.importPlansInput.requestBody,
       parse: 'none',
     })
     .all('/v1/imports', () => undefined, {
@@ -508,11 +348,7 @@ export function createRoutes<Context>(
       operation: { id: 'exportPlans', path: '/v1/exports', answers: answers.exportPlans },
       scopes: ['plans:read'],
       produces: ['application/x-ndjson'],
-      parameters: [
-        { in: 'query', name: 'hasMarks', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
-        { in: 'query', name: 'hasRevisions', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
-        { in: 'query', name: 'from', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
-      ],
+      parameters: inputs.exportPlansInput.parameters,
     })
     .all('/v1/exports', () => undefined, {
       parse: 'none',
@@ -521,7 +357,7 @@ export function createRoutes<Context>(
     .get('/livez', answer('getLiveness'), {
       operation: { id: 'getLiveness', path: '/livez', answers: answers.getLiveness },
       produces: ['application/json'],
-      parameters: [],
+      parameters: inputs.getLivenessInput.parameters,
     })
     .all('/livez', () => undefined, {
       parse: 'none',
@@ -530,7 +366,7 @@ export function createRoutes<Context>(
     .get('/readyz', answer('getReadiness'), {
       operation: { id: 'getReadiness', path: '/readyz', answers: answers.getReadiness },
       produces: ['application/json'],
-      parameters: [],
+      parameters: inputs.getReadinessInput.parameters,
     })
     .all('/readyz', () => undefined, {
       parse: 'none',
@@ -539,7 +375,7 @@ export function createRoutes<Context>(
     .get('/metrics', answer('getMetrics'), {
       operation: { id: 'getMetrics', path: '/metrics', answers: answers.getMetrics },
       produces: ['text/plain; version=0.0.4'],
-      parameters: [],
+      parameters: inputs.getMetricsInput.parameters,
     })
     .all('/metrics', () => undefined, {
       parse: 'none',

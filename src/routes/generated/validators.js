@@ -406,13 +406,6 @@ var checkAge = validate1021;
 function validate1021(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1021.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
     if (vErrors === null) {
@@ -436,18 +429,10 @@ function validate1021(data, { instancePath = "", parentData, parentDataProperty,
   validate1021.errors = vErrors;
   return errors === 0;
 }
-validate1021.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkAmount = validate1058;
 function validate1058(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1058.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data == "number" && isFinite(data)) {
     if (data < 0 || isNaN(data)) {
       const err0 = { instancePath, schemaPath: "components#/$defs/Amount/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
@@ -470,18 +455,10 @@ function validate1058(data, { instancePath = "", parentData, parentDataProperty,
   validate1058.errors = vErrors;
   return errors === 0;
 }
-validate1058.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkCacheControl = validate1022;
 function validate1022(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1022.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data !== "string") {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "string" }, message: "must be string" };
     if (vErrors === null) {
@@ -503,19 +480,11 @@ function validate1022(data, { instancePath = "", parentData, parentDataProperty,
   validate1022.errors = vErrors;
   return errors === 0;
 }
-validate1022.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkCacheStatus = validate1023;
 var pattern272 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
 function validate1023(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1023.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (!pattern272.test(data)) {
       const err0 = { instancePath, schemaPath: "#/pattern", keyword: "pattern", params: { pattern: "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" }, message: 'must match pattern "' + "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" + '"' };
@@ -538,7 +507,6 @@ function validate1023(data, { instancePath = "", parentData, parentDataProperty,
   validate1023.errors = vErrors;
   return errors === 0;
 }
-validate1023.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkChanges = validate1059;
 var func3 = Object.prototype.hasOwnProperty;
 var schema628 = { type: "object", additionalProperties: false, required: ["position", "revision", "operation", "objectId", "at", "plan"], properties: { position: { $ref: "#/$defs/Position" }, revision: { $ref: "#/$defs/RevisionNumber" }, operation: { type: "string", enum: ["create", "replace", "patch", "delete", "touch"] }, objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, actor: { type: "string" }, statedByClient: { $ref: "#/$defs/StatedByClient" }, at: { type: "string", format: "date-time" }, etag: { $ref: "#/$defs/EntityTag" }, plan: { anyOf: [{ $ref: "#/$defs/Plan" }, { type: "null" }] } } };
@@ -554,13 +522,6 @@ var schema19 = { type: "object", additionalProperties: false, required: ["deduct
 function validate12(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate12.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.tier === undefined || !func3.call(data, "tier")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "tier" }, message: "must have required property '" + "tier" + "'" };
@@ -757,17 +718,9 @@ function validate12(data, { instancePath = "", parentData, parentDataProperty, r
   validate12.errors = vErrors;
   return errors === 0;
 }
-validate12.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate11(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate11.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.deductible === undefined || !func3.call(data, "deductible")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "deductible" }, message: "must have required property '" + "deductible" + "'" };
@@ -1226,18 +1179,10 @@ function validate11(data, { instancePath = "", parentData, parentDataProperty, r
   validate11.errors = vErrors;
   return errors === 0;
 }
-validate11.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var pattern10 = new RegExp("^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$", "u");
 function validate16(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate16.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data._org === undefined || !func3.call(data, "_org")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "_org" }, message: "must have required property '" + "_org" + "'" };
@@ -1439,17 +1384,9 @@ function validate16(data, { instancePath = "", parentData, parentDataProperty, r
   validate16.errors = vErrors;
   return errors === 0;
 }
-validate16.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate15(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate15.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.linkedService === undefined || !func3.call(data, "linkedService")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "linkedService" }, message: "must have required property '" + "linkedService" + "'" };
@@ -1632,7 +1569,6 @@ function validate15(data, { instancePath = "", parentData, parentDataProperty, r
   validate15.errors = vErrors;
   return errors === 0;
 }
-validate15.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema56 = { type: "object", additionalProperties: false, required: ["ratingArea"], properties: { ratingArea: { type: "integer", minimum: 0, maximum: 9999 }, counties: { type: "array", maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } }, zipCodes: { type: "object", maxProperties: 400, propertyNames: { $ref: "#/$defs/County" }, additionalProperties: { type: "array", minItems: 1, maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "string", minLength: 1, maxLength: 5, pattern: "^[0-9]{1,5}$" } } } }, validFrom: { $ref: "#/$defs/Day" }, validTo: { $ref: "#/$defs/Day" }, prices: { $ref: "#/$defs/AgePrices" }, tobaccoPrices: { $ref: "#/$defs/AgePrices" }, unknownAges: { $ref: "#/$defs/AgeBands" }, unknownTobaccoAges: { $ref: "#/$defs/AgeBands" }, lastAge: { type: "integer", minimum: 0, maximum: 99 }, familyPrices: { type: "object", additionalProperties: false, properties: { adult: { $ref: "#/$defs/MonthlyPrice" }, couple: { $ref: "#/$defs/MonthlyPrice" }, adultAndOneChild: { $ref: "#/$defs/MonthlyPrice" }, adultAndTwoChildren: { $ref: "#/$defs/MonthlyPrice" }, adultAndThreeOrMoreChildren: { $ref: "#/$defs/MonthlyPrice" }, coupleAndOneChild: { $ref: "#/$defs/MonthlyPrice" }, coupleAndTwoChildren: { $ref: "#/$defs/MonthlyPrice" }, coupleAndThreeOrMoreChildren: { $ref: "#/$defs/MonthlyPrice" } } } } };
 var pattern29 = new RegExp("^[0-9]{5}$", "u");
 var pattern31 = new RegExp("^[0-9]{1,5}$", "u");
@@ -1641,13 +1577,6 @@ var pattern34 = new RegExp("^(0|1[5-9]|[2-5][0-9]|6[0-4])$", "u");
 function validate21(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate21.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (Object.keys(data).length > 51) {
       const err0 = { instancePath, schemaPath: "#/maxProperties", keyword: "maxProperties", params: { limit: 51 }, message: "must NOT have more than 51 properties" };
@@ -1751,17 +1680,9 @@ function validate21(data, { instancePath = "", parentData, parentDataProperty, r
   validate21.errors = vErrors;
   return errors === 0;
 }
-validate21.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate20(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate20.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.ratingArea === undefined || !func3.call(data, "ratingArea")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "ratingArea" }, message: "must have required property '" + "ratingArea" + "'" };
@@ -2660,7 +2581,6 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
   validate20.errors = vErrors;
   return errors === 0;
 }
-validate20.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema76 = { type: "object", additionalProperties: false, required: ["_org", "objectId", "objectType", "name", "covered"], properties: { _org: { $ref: "#/$defs/Org" }, objectId: { $ref: "#/$defs/ObjectId" }, objectType: { type: "string", const: "benefit" }, code: { type: "string", maxLength: 64, pattern: "^[a-z0-9][a-z0-9-]*$" }, name: { type: "string", minLength: 1, maxLength: 1000, pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, covered: { type: "boolean" }, copay: { $ref: "#/$defs/Amount" }, coinsurance: { $ref: "#/$defs/Coinsurance" }, per: { $ref: "#/$defs/Per" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, text: { $ref: "#/$defs/PriceText" }, otherTiers: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/BenefitTier" } } }, limit: { type: "object", additionalProperties: false, required: ["quantity", "unit", "period"], properties: { quantity: { type: "number", minimum: 0 }, unit: { type: "string", minLength: 1, maxLength: 64 }, period: { type: "string", minLength: 1, maxLength: 64 } } }, freeVisits: { type: "integer", minimum: 1, maximum: 1000 }, copayVisits: { type: "integer", minimum: 1, maximum: 1000 }, maxCopayDays: { type: "integer", minimum: 1, maximum: 1000 }, maxCoinsurance: { type: "number", minimum: 0, maximum: 1e6 }, isExcludedFromOutOfPocketLimit: { type: "boolean" }, exclusions: { type: "string", maxLength: 20000 }, notes: { type: "string", maxLength: 20000 } } };
 var schema81 = { type: "string", enum: ["visit", "day", "stay", "prescription"] };
 var schema82 = { type: "string", enum: ["no", "first", "also"] };
@@ -2668,13 +2588,6 @@ var pattern37 = new RegExp("^[a-z0-9][a-z0-9-]*$", "u");
 function validate26(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate26.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.tier === undefined || !func3.call(data, "tier")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "tier" }, message: "must have required property '" + "tier" + "'" };
@@ -2865,17 +2778,9 @@ function validate26(data, { instancePath = "", parentData, parentDataProperty, r
   validate26.errors = vErrors;
   return errors === 0;
 }
-validate26.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate25(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate25.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data._org === undefined || !func3.call(data, "_org")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "_org" }, message: "must have required property '" + "_org" + "'" };
@@ -3639,7 +3544,6 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
   validate25.errors = vErrors;
   return errors === 0;
 }
-validate25.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var pattern16 = new RegExp("^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$", "u");
 var pattern22 = new RegExp("^[A-Z]{2}$", "u");
 var pattern25 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*$", "u");
@@ -3648,13 +3552,6 @@ var pattern28 = new RegExp("^[^\\uD800-\\uDFFF]*$", "u");
 function validate77(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate77.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.planCostShares === undefined || !func3.call(data, "planCostShares")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "planCostShares" }, message: "must have required property '" + "planCostShares" + "'" };
@@ -4805,17 +4702,9 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
   validate77.errors = vErrors;
   return errors === 0;
 }
-validate77.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate288(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate288.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.position === undefined || !func3.call(data, "position")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "position" }, message: "must have required property '" + "position" + "'" };
@@ -5209,17 +5098,9 @@ function validate288(data, { instancePath = "", parentData, parentDataProperty, 
   validate288.errors = vErrors;
   return errors === 0;
 }
-validate288.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1060(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1060.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.items === undefined || !func3.call(data, "items")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" };
@@ -5321,17 +5202,9 @@ function validate1060(data, { instancePath = "", parentData, parentDataProperty,
   validate1060.errors = vErrors;
   return errors === 0;
 }
-validate1060.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1059(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1059.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1060(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1060.errors : append(vErrors, validate1060.errors);
     errors = vErrors.length;
@@ -5339,18 +5212,10 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
   validate1059.errors = vErrors;
   return errors === 0;
 }
-validate1059.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkChangesLimit = validate1024;
 function validate1024(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1024.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
     if (vErrors === null) {
@@ -5383,18 +5248,10 @@ function validate1024(data, { instancePath = "", parentData, parentDataProperty,
   validate1024.errors = vErrors;
   return errors === 0;
 }
-validate1024.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkCounty = validate1063;
 function validate1063(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1063.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (data.length > 5 && func0(data) > 5) {
       const err0 = { instancePath, schemaPath: "components#/$defs/County/maxLength", keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" };
@@ -5435,18 +5292,10 @@ function validate1063(data, { instancePath = "", parentData, parentDataProperty,
   validate1063.errors = vErrors;
   return errors === 0;
 }
-validate1063.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkCreatePlanQueryIsDryRun = validate1025;
 function validate1025(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1025.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data !== "boolean") {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
     if (vErrors === null) {
@@ -5459,18 +5308,10 @@ function validate1025(data, { instancePath = "", parentData, parentDataProperty,
   validate1025.errors = vErrors;
   return errors === 0;
 }
-validate1025.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkCreateQuote200CacheControl = validate1026;
 function validate1026(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1026.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data !== "string") {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "string" }, message: "must be string" };
     if (vErrors === null) {
@@ -5492,18 +5333,10 @@ function validate1026(data, { instancePath = "", parentData, parentDataProperty,
   validate1026.errors = vErrors;
   return errors === 0;
 }
-validate1026.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkDay = validate1064;
 function validate1064(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1064.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (!pattern17.test(data)) {
       const err0 = { instancePath, schemaPath: "components#/$defs/Day/pattern", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' };
@@ -5526,7 +5359,6 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
   validate1064.errors = vErrors;
   return errors === 0;
 }
-validate1064.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkDeadLetter = validate1065;
 var schema609 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, message: { $ref: "#/$defs/DeadMessage" } } };
 var schema593 = { type: "string", enum: ["search", "history"] };
@@ -5535,13 +5367,6 @@ var pattern100 = new RegExp("^[0-9a-f]{32}$", "u");
 function validate1066(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1066.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.deadLetterId === undefined || !func3.call(data, "deadLetterId")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "deadLetterId" }, message: "must have required property '" + "deadLetterId" + "'" };
@@ -6000,17 +5825,9 @@ function validate1066(data, { instancePath = "", parentData, parentDataProperty,
   validate1066.errors = vErrors;
   return errors === 0;
 }
-validate1066.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1065(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1065.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1066(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1066.errors : append(vErrors, validate1066.errors);
     errors = vErrors.length;
@@ -6018,18 +5835,10 @@ function validate1065(data, { instancePath = "", parentData, parentDataProperty,
   validate1065.errors = vErrors;
   return errors === 0;
 }
-validate1065.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkDeadLetterId = validate1068;
 function validate1068(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1068.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (!pattern100.test(data)) {
       const err0 = { instancePath, schemaPath: "components#/$defs/DeadLetterId/pattern", keyword: "pattern", params: { pattern: "^[0-9a-f]{32}$" }, message: 'must match pattern "' + "^[0-9a-f]{32}$" + '"' };
@@ -6052,19 +5861,11 @@ function validate1068(data, { instancePath = "", parentData, parentDataProperty,
   validate1068.errors = vErrors;
   return errors === 0;
 }
-validate1068.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkDeadLetterPage = validate1069;
 var schema596 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" } } };
 function validate267(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate267.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.deadLetterId === undefined || !func3.call(data, "deadLetterId")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "deadLetterId" }, message: "must have required property '" + "deadLetterId" + "'" };
@@ -6397,17 +6198,9 @@ function validate267(data, { instancePath = "", parentData, parentDataProperty, 
   validate267.errors = vErrors;
   return errors === 0;
 }
-validate267.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1070(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1070.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.items === undefined || !func3.call(data, "items")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" };
@@ -6520,17 +6313,9 @@ function validate1070(data, { instancePath = "", parentData, parentDataProperty,
   validate1070.errors = vErrors;
   return errors === 0;
 }
-validate1070.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1069(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1069.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1070(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1070.errors : append(vErrors, validate1070.errors);
     errors = vErrors.length;
@@ -6538,18 +6323,10 @@ function validate1069(data, { instancePath = "", parentData, parentDataProperty,
   validate1069.errors = vErrors;
   return errors === 0;
 }
-validate1069.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkDeadLetterSummary = validate1073;
 function validate1074(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1074.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.deadLetterId === undefined || !func3.call(data, "deadLetterId")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "deadLetterId" }, message: "must have required property '" + "deadLetterId" + "'" };
@@ -6882,17 +6659,9 @@ function validate1074(data, { instancePath = "", parentData, parentDataProperty,
   validate1074.errors = vErrors;
   return errors === 0;
 }
-validate1074.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1073(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1073.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1074(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1074.errors : append(vErrors, validate1074.errors);
     errors = vErrors.length;
@@ -6900,18 +6669,10 @@ function validate1073(data, { instancePath = "", parentData, parentDataProperty,
   validate1073.errors = vErrors;
   return errors === 0;
 }
-validate1073.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkDifference = validate1076;
 function validate242(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate242.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.objectId === undefined || !func3.call(data, "objectId")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" };
@@ -7026,17 +6787,9 @@ function validate242(data, { instancePath = "", parentData, parentDataProperty, 
   validate242.errors = vErrors;
   return errors === 0;
 }
-validate242.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1077(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1077.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.from === undefined || !func3.call(data, "from")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "from" }, message: "must have required property '" + "from" + "'" };
@@ -7226,17 +6979,9 @@ function validate1077(data, { instancePath = "", parentData, parentDataProperty,
   validate1077.errors = vErrors;
   return errors === 0;
 }
-validate1077.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1076(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1076.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1077(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1077.errors : append(vErrors, validate1077.errors);
     errors = vErrors.length;
@@ -7244,18 +6989,10 @@ function validate1076(data, { instancePath = "", parentData, parentDataProperty,
   validate1076.errors = vErrors;
   return errors === 0;
 }
-validate1076.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkEntityTag = validate1081;
 function validate1081(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1081.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (!pattern3.test(data)) {
       const err0 = { instancePath, schemaPath: "components#/$defs/EntityTag/pattern", keyword: "pattern", params: { pattern: '^"[A-Za-z0-9._~-]{1,64}"$' }, message: 'must match pattern "' + '^"[A-Za-z0-9._~-]{1,64}"$' + '"' };
@@ -7278,19 +7015,11 @@ function validate1081(data, { instancePath = "", parentData, parentDataProperty,
   validate1081.errors = vErrors;
   return errors === 0;
 }
-validate1081.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkEntityTags = validate1082;
 var pattern4 = new RegExp('^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$', "u");
 function validate1082(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1082.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (data.length > 4096 && func0(data) > 4096) {
       const err0 = { instancePath, schemaPath: "components#/$defs/EntityTags/maxLength", keyword: "maxLength", params: { limit: 4096 }, message: "must NOT have more than 4096 characters" };
@@ -7322,18 +7051,10 @@ function validate1082(data, { instancePath = "", parentData, parentDataProperty,
   validate1082.errors = vErrors;
   return errors === 0;
 }
-validate1082.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkFindPlacesQueryLimit = validate1027;
 function validate1027(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1027.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
     if (vErrors === null) {
@@ -7366,18 +7087,10 @@ function validate1027(data, { instancePath = "", parentData, parentDataProperty,
   validate1027.errors = vErrors;
   return errors === 0;
 }
-validate1027.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkGetMarketPathPlanYear = validate1028;
 function validate1028(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1028.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
     if (vErrors === null) {
@@ -7410,18 +7123,10 @@ function validate1028(data, { instancePath = "", parentData, parentDataProperty,
   validate1028.errors = vErrors;
   return errors === 0;
 }
-validate1028.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkGetPlanQueryAsOf = validate1029;
 function validate1029(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1029.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (!formats4.validate(data)) {
       const err0 = { instancePath, schemaPath: "#/format", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' };
@@ -7444,7 +7149,6 @@ function validate1029(data, { instancePath = "", parentData, parentDataProperty,
   validate1029.errors = vErrors;
   return errors === 0;
 }
-validate1029.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkGroupQuote = validate1083;
 var schema435 = { type: "object", additionalProperties: false, required: ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", format: "int32" }, employees: { type: "array", items: { type: "object", additionalProperties: false, properties: { error: { $ref: "#/$defs/Note" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, lowestSilver: { $ref: "#/$defs/Dollars" }, plan: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" } } }, allowance: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" }, affordableCost: { $ref: "#/$defs/Dollars" }, isAffordable: { type: "boolean" }, minimumAllowance: { $ref: "#/$defs/Dollars" } } } }, failedTotal: { type: "integer", format: "int32" }, affordableTotal: { type: "integer", format: "int32" }, minimumAllowance: { $ref: "#/$defs/Dollars" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/GroupQuoteItem" } }, total: { type: "integer", format: "int32" }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, leftOutTotal: { type: "integer", format: "int32" }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
 var formats24 = require_formats().fullFormats.int32;
@@ -7452,13 +7156,6 @@ var schema445 = { type: "object", additionalProperties: false, required: ["objec
 function validate201(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate201.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.objectId === undefined || !func3.call(data, "objectId")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" };
@@ -8036,17 +7733,9 @@ function validate201(data, { instancePath = "", parentData, parentDataProperty, 
   validate201.errors = vErrors;
   return errors === 0;
 }
-validate201.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1084(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1084.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.kind === undefined || !func3.call(data, "kind")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "kind" }, message: "must have required property '" + "kind" + "'" };
@@ -8941,17 +8630,9 @@ function validate1084(data, { instancePath = "", parentData, parentDataProperty,
   validate1084.errors = vErrors;
   return errors === 0;
 }
-validate1084.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1083(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1083.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1084(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1084.errors : append(vErrors, validate1084.errors);
     errors = vErrors.length;
@@ -8959,20 +8640,12 @@ function validate1083(data, { instancePath = "", parentData, parentDataProperty,
   validate1083.errors = vErrors;
   return errors === 0;
 }
-validate1083.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkGroupQuoteRequest = validate1087;
 var schema421 = { type: "object", additionalProperties: false, required: ["kind", "employees"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, effectiveDate: { $ref: "#/$defs/Day" }, org: { $ref: "#/$defs/Org" }, employees: { type: "array", minItems: 1, maxItems: 5000, if: { minItems: 5001 }, else: { items: { $ref: "#/$defs/GroupEmployee" } } }, county: { $ref: "#/$defs/County" }, zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, contribution: { type: "object", additionalProperties: false, properties: { employee: { $ref: "#/$defs/Contribution" }, dependents: { $ref: "#/$defs/Contribution" } } }, exchange: { type: "string", enum: ["on", "off", "any"] }, filter: { $ref: "#/$defs/QuoteFilter" }, offset: { type: "integer", minimum: 0, maximum: 1e5 }, limit: { type: "integer", minimum: 0, maximum: 1000 }, include: { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["shares"] } } }, allowance: { $ref: "#/$defs/MonthlyPrice" } } };
 var schema424 = { type: "object", additionalProperties: false, properties: { people: { type: "array", maxItems: 50, if: { minItems: 51 }, else: { items: { type: "object", additionalProperties: false, properties: { age: { type: "number" }, usesTobacco: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] } } } } }, county: { type: "string", maxLength: 64 }, zipCode: { type: "string", maxLength: 64 }, income: { type: "number" }, allowance: { type: "number" } } };
 function validate190(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate190.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
       if (!(key0 === "percent" || key0 === "amount")) {
@@ -9059,18 +8732,10 @@ function validate190(data, { instancePath = "", parentData, parentDataProperty, 
   validate190.errors = vErrors;
   return errors === 0;
 }
-validate190.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema296 = { type: "object", additionalProperties: false, properties: { metalLevel: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/Words" } } }, planType: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/Words" } } }, issuer: { type: "array", maxItems: 50, if: { minItems: 51 }, else: { items: { $ref: "#/$defs/Words" } } }, objectId: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ObjectId" } } }, deductibleMax: { $ref: "#/$defs/Dollars" }, netPremiumMax: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" } } };
 function validate149(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate149.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
       if (!func3.call(schema296.properties, key0)) {
@@ -9591,17 +9256,9 @@ function validate149(data, { instancePath = "", parentData, parentDataProperty, 
   validate149.errors = vErrors;
   return errors === 0;
 }
-validate149.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1088(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1088.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.kind === undefined || !func3.call(data, "kind")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "kind" }, message: "must have required property '" + "kind" + "'" };
@@ -10373,17 +10030,9 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
   validate1088.errors = vErrors;
   return errors === 0;
 }
-validate1088.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1087(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1087.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1088(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1088.errors : append(vErrors, validate1088.errors);
     errors = vErrors.length;
@@ -10391,19 +10040,11 @@ function validate1087(data, { instancePath = "", parentData, parentDataProperty,
   validate1087.errors = vErrors;
   return errors === 0;
 }
-validate1087.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkHeaderText = validate1093;
 var pattern2 = new RegExp("^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$", "u");
 function validate1093(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1093.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (data.length > 4096 && func0(data) > 4096) {
       const err0 = { instancePath, schemaPath: "components#/$defs/HeaderText/maxLength", keyword: "maxLength", params: { limit: 4096 }, message: "must NOT have more than 4096 characters" };
@@ -10435,18 +10076,10 @@ function validate1093(data, { instancePath = "", parentData, parentDataProperty,
   validate1093.errors = vErrors;
   return errors === 0;
 }
-validate1093.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkHealth = validate1094;
 function validate1094(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1094.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.status === undefined || !func3.call(data, "status")) {
       const err0 = { instancePath, schemaPath: "components#/$defs/Health/required", keyword: "required", params: { missingProperty: "status" }, message: "must have required property '" + "status" + "'" };
@@ -10501,18 +10134,10 @@ function validate1094(data, { instancePath = "", parentData, parentDataProperty,
   validate1094.errors = vErrors;
   return errors === 0;
 }
-validate1094.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkIdempotencyKey = validate1030;
 function validate1030(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1030.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (data.length > 255 && func0(data) > 255) {
       const err0 = { instancePath, schemaPath: "#/maxLength", keyword: "maxLength", params: { limit: 255 }, message: "must NOT have more than 255 characters" };
@@ -10544,18 +10169,10 @@ function validate1030(data, { instancePath = "", parentData, parentDataProperty,
   validate1030.errors = vErrors;
   return errors === 0;
 }
-validate1030.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkIdempotencyReplayed = validate1031;
 function validate1031(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1031.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data !== "boolean") {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
     if (vErrors === null) {
@@ -10577,19 +10194,11 @@ function validate1031(data, { instancePath = "", parentData, parentDataProperty,
   validate1031.errors = vErrors;
   return errors === 0;
 }
-validate1031.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkImportPlansQueryExisting = validate1032;
 var schema1081 = { type: "string", enum: ["keep", "replace"] };
 function validate1032(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1032.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data !== "string") {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "string" }, message: "must be string" };
     if (vErrors === null) {
@@ -10611,19 +10220,11 @@ function validate1032(data, { instancePath = "", parentData, parentDataProperty,
   validate1032.errors = vErrors;
   return errors === 0;
 }
-validate1032.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkIndexing = validate1095;
 var schema250 = { type: "object", additionalProperties: false, required: ["objectId", "committed", "searchable", "state"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, committed: { type: "integer", minimum: 1 }, searchable: { type: "integer", minimum: 0 }, state: { type: "string", enum: ["pending", "searchable", "failed"] }, reason: { type: "string" }, timeline: { $ref: "#/$defs/Timeline" }, traceId: { type: "string", pattern: "^[0-9a-f]{32}$" } } };
 function validate1096(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1096.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.objectId === undefined || !func3.call(data, "objectId")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" };
@@ -10958,17 +10559,9 @@ function validate1096(data, { instancePath = "", parentData, parentDataProperty,
   validate1096.errors = vErrors;
   return errors === 0;
 }
-validate1096.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1095(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1095.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1096(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1096.errors : append(vErrors, validate1096.errors);
     errors = vErrors.length;
@@ -10976,19 +10569,11 @@ function validate1095(data, { instancePath = "", parentData, parentDataProperty,
   validate1095.errors = vErrors;
   return errors === 0;
 }
-validate1095.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkIndexingState = validate1033;
 var schema1082 = { type: "string", enum: ["pending", "searchable", "failed"] };
 function validate1033(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1033.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data !== "string") {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "string" }, message: "must be string" };
     if (vErrors === null) {
@@ -11010,20 +10595,12 @@ function validate1033(data, { instancePath = "", parentData, parentDataProperty,
   validate1033.errors = vErrors;
   return errors === 0;
 }
-validate1033.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkJsonPatch = validate1098;
 var schema209 = { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { anyOf: [{ title: "add, replace or test", type: "object", required: ["op", "path", "value"], properties: { op: { type: "string", enum: ["add", "replace", "test"] }, path: { $ref: "#/$defs/JsonPointer" }, value: {} } }, { title: "remove", type: "object", required: ["op", "path"], properties: { op: { type: "string", const: "remove" }, path: { $ref: "#/$defs/JsonPointer" } } }, { title: "move or copy", type: "object", required: ["op", "from", "path"], properties: { op: { type: "string", enum: ["move", "copy"] }, from: { $ref: "#/$defs/JsonPointer" }, path: { $ref: "#/$defs/JsonPointer" } } }] } } };
 var pattern83 = new RegExp("^(?:/(?:[^~/]|~[01])*)*$", "u");
 function validate1099(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1099.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs1 = errors;
   let valid0 = true;
   const _errs2 = errors;
@@ -11147,12 +10724,6 @@ function validate1099(data, { instancePath = "", parentData, parentDataProperty,
           errors++;
         }
         var _valid1 = _errs6 === errors;
-        if (_valid1) {
-          var props0 = {};
-          props0.op = true;
-          props0.path = true;
-          props0.value = true;
-        }
         valid3 = valid3 || _valid1;
         const _mark1 = errors;
         const _errs13 = errors;
@@ -11237,13 +10808,6 @@ function validate1099(data, { instancePath = "", parentData, parentDataProperty,
           errors++;
         }
         var _valid2 = _errs13 === errors;
-        if (_valid2) {
-          if (props0 !== true) {
-            props0 = props0 || {};
-            props0.op = true;
-            props0.path = true;
-          }
-        }
         valid3 = valid3 || _valid2;
         const _mark2 = errors;
         const _errs20 = errors;
@@ -11368,14 +10932,6 @@ function validate1099(data, { instancePath = "", parentData, parentDataProperty,
           errors++;
         }
         var _valid3 = _errs20 === errors;
-        if (_valid3) {
-          if (props0 !== true) {
-            props0 = props0 || {};
-            props0.op = true;
-            props0.from = true;
-            props0.path = true;
-          }
-        }
         valid3 = valid3 || _valid3;
         const _mark3 = errors;
         if (!valid3) {
@@ -11414,9 +10970,6 @@ function validate1099(data, { instancePath = "", parentData, parentDataProperty,
     }
     var _valid0 = _errs3 === errors;
     valid0 = _valid0;
-    if (valid0) {
-      var items0 = true;
-    }
   }
   if (!valid0) {
     const err31 = { instancePath, schemaPath: "#/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
@@ -11447,42 +11000,22 @@ function validate1099(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   validate1099.errors = vErrors;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate1099.evaluated = { dynamicProps: false, dynamicItems: true };
 function validate1098(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1098.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1099(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1099.errors : append(vErrors, validate1099.errors);
     errors = vErrors.length;
-  } else {
-    var items0 = validate1099.evaluated.items;
   }
   validate1098.errors = vErrors;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate1098.evaluated = { dynamicProps: false, dynamicItems: true };
 var checkLimit = validate1034;
 function validate1034(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1034.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
     if (vErrors === null) {
@@ -11515,18 +11048,10 @@ function validate1034(data, { instancePath = "", parentData, parentDataProperty,
   validate1034.errors = vErrors;
   return errors === 0;
 }
-validate1034.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkListPlansQueryAge = validate1035;
 function validate1035(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1035.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs1 = errors;
   let valid0 = true;
   const _errs2 = errors;
@@ -11589,9 +11114,6 @@ function validate1035(data, { instancePath = "", parentData, parentDataProperty,
     }
     var _valid0 = _errs3 === errors;
     valid0 = _valid0;
-    if (valid0) {
-      var items0 = true;
-    }
   }
   if (!valid0) {
     const err4 = { instancePath, schemaPath: "#/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
@@ -11622,22 +11144,13 @@ function validate1035(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   validate1035.errors = vErrors;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate1035.evaluated = { dynamicProps: false, dynamicItems: true };
 var checkListPlansQueryAttribute = validate1036;
 var pattern273 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
 function validate1036(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1036.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs1 = errors;
   let valid0 = true;
   const _errs2 = errors;
@@ -11708,9 +11221,6 @@ function validate1036(data, { instancePath = "", parentData, parentDataProperty,
     }
     var _valid0 = _errs3 === errors;
     valid0 = _valid0;
-    if (valid0) {
-      var items0 = true;
-    }
   }
   if (!valid0) {
     const err5 = { instancePath, schemaPath: "#/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
@@ -11741,22 +11251,13 @@ function validate1036(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   validate1036.errors = vErrors;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate1036.evaluated = { dynamicProps: false, dynamicItems: true };
 var checkListPlansQueryFacets = validate1037;
 var schema1086 = { type: "array", maxItems: 6, if: { minItems: 7 }, else: { items: { type: "string", enum: ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
 function validate1037(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1037.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs1 = errors;
   let valid0 = true;
   const _errs2 = errors;
@@ -11808,9 +11309,6 @@ function validate1037(data, { instancePath = "", parentData, parentDataProperty,
     }
     var _valid0 = _errs3 === errors;
     valid0 = _valid0;
-    if (valid0) {
-      var items0 = true;
-    }
   }
   if (!valid0) {
     const err3 = { instancePath, schemaPath: "#/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
@@ -11841,22 +11339,13 @@ function validate1037(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   validate1037.errors = vErrors;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate1037.evaluated = { dynamicProps: false, dynamicItems: true };
 var checkListPlansQueryInclude = validate1038;
 var schema1087 = { type: "array", maxItems: 2, if: { minItems: 3 }, else: { items: { type: "string", enum: ["plan", "total"] } } };
 function validate1038(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1038.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs1 = errors;
   let valid0 = true;
   const _errs2 = errors;
@@ -11908,9 +11397,6 @@ function validate1038(data, { instancePath = "", parentData, parentDataProperty,
     }
     var _valid0 = _errs3 === errors;
     valid0 = _valid0;
-    if (valid0) {
-      var items0 = true;
-    }
   }
   if (!valid0) {
     const err3 = { instancePath, schemaPath: "#/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
@@ -11941,21 +11427,12 @@ function validate1038(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   validate1038.errors = vErrors;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate1038.evaluated = { dynamicProps: false, dynamicItems: true };
 var checkListPlansQueryMarket = validate1039;
 function validate1039(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1039.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs1 = errors;
   let valid0 = true;
   const _errs2 = errors;
@@ -12026,9 +11503,6 @@ function validate1039(data, { instancePath = "", parentData, parentDataProperty,
     }
     var _valid0 = _errs3 === errors;
     valid0 = _valid0;
-    if (valid0) {
-      var items0 = true;
-    }
   }
   if (!valid0) {
     const err5 = { instancePath, schemaPath: "#/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
@@ -12059,21 +11533,12 @@ function validate1039(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   validate1039.errors = vErrors;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate1039.evaluated = { dynamicProps: false, dynamicItems: true };
 var checkListPlansQueryMetalLevel = validate1040;
 function validate1040(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1040.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs1 = errors;
   let valid0 = true;
   const _errs2 = errors;
@@ -12144,9 +11609,6 @@ function validate1040(data, { instancePath = "", parentData, parentDataProperty,
     }
     var _valid0 = _errs3 === errors;
     valid0 = _valid0;
-    if (valid0) {
-      var items0 = true;
-    }
   }
   if (!valid0) {
     const err5 = { instancePath, schemaPath: "#/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
@@ -12177,21 +11639,12 @@ function validate1040(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   validate1040.errors = vErrors;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate1040.evaluated = { dynamicProps: false, dynamicItems: true };
 var checkListPlansQueryObjectId = validate1041;
 function validate1041(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1041.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs1 = errors;
   let valid0 = true;
   const _errs2 = errors;
@@ -12262,9 +11715,6 @@ function validate1041(data, { instancePath = "", parentData, parentDataProperty,
     }
     var _valid0 = _errs3 === errors;
     valid0 = _valid0;
-    if (valid0) {
-      var items0 = true;
-    }
   }
   if (!valid0) {
     const err5 = { instancePath, schemaPath: "#/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
@@ -12295,21 +11745,12 @@ function validate1041(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   validate1041.errors = vErrors;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate1041.evaluated = { dynamicProps: false, dynamicItems: true };
 var checkListPlansQueryPlanType = validate1042;
 function validate1042(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1042.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (data.length > 64 && func0(data) > 64) {
       const err0 = { instancePath, schemaPath: "#/maxLength", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" };
@@ -12341,18 +11782,10 @@ function validate1042(data, { instancePath = "", parentData, parentDataProperty,
   validate1042.errors = vErrors;
   return errors === 0;
 }
-validate1042.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkListPlansQueryPlanYear = validate1043;
 function validate1043(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1043.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs1 = errors;
   let valid0 = true;
   const _errs2 = errors;
@@ -12415,9 +11848,6 @@ function validate1043(data, { instancePath = "", parentData, parentDataProperty,
     }
     var _valid0 = _errs3 === errors;
     valid0 = _valid0;
-    if (valid0) {
-      var items0 = true;
-    }
   }
   if (!valid0) {
     const err4 = { instancePath, schemaPath: "#/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
@@ -12448,22 +11878,13 @@ function validate1043(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   validate1043.errors = vErrors;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate1043.evaluated = { dynamicProps: false, dynamicItems: true };
 var checkListPlansQuerySort = validate1044;
 var schema1096 = { type: "string", enum: ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
 function validate1044(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1044.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data !== "string") {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "string" }, message: "must be string" };
     if (vErrors === null) {
@@ -12485,18 +11906,10 @@ function validate1044(data, { instancePath = "", parentData, parentDataProperty,
   validate1044.errors = vErrors;
   return errors === 0;
 }
-validate1044.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkListPlansQueryState = validate1045;
 function validate1045(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1045.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs1 = errors;
   let valid0 = true;
   const _errs2 = errors;
@@ -12549,9 +11962,6 @@ function validate1045(data, { instancePath = "", parentData, parentDataProperty,
     }
     var _valid0 = _errs3 === errors;
     valid0 = _valid0;
-    if (valid0) {
-      var items0 = true;
-    }
   }
   if (!valid0) {
     const err3 = { instancePath, schemaPath: "#/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
@@ -12582,22 +11992,13 @@ function validate1045(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   validate1045.errors = vErrors;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate1045.evaluated = { dynamicProps: false, dynamicItems: true };
 var checkListPlansQueryVariant = validate1046;
 var schema1098 = { type: "string", enum: ["standard"] };
 function validate1046(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1046.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data !== "string") {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "string" }, message: "must be string" };
     if (vErrors === null) {
@@ -12619,18 +12020,10 @@ function validate1046(data, { instancePath = "", parentData, parentDataProperty,
   validate1046.errors = vErrors;
   return errors === 0;
 }
-validate1046.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkListPlansQueryZipCode = validate1047;
 function validate1047(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1047.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (data.length > 5 && func0(data) > 5) {
       const err0 = { instancePath, schemaPath: "#/maxLength", keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" };
@@ -12671,18 +12064,10 @@ function validate1047(data, { instancePath = "", parentData, parentDataProperty,
   validate1047.errors = vErrors;
   return errors === 0;
 }
-validate1047.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkListPositionsQueryAge = validate1048;
 function validate1048(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1048.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
     if (vErrors === null) {
@@ -12715,19 +12100,11 @@ function validate1048(data, { instancePath = "", parentData, parentDataProperty,
   validate1048.errors = vErrors;
   return errors === 0;
 }
-validate1048.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkListPositionsQueryExchange = validate1049;
 var schema1101 = { type: "string", enum: ["on", "any"] };
 function validate1049(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1049.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data !== "string") {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "string" }, message: "must be string" };
     if (vErrors === null) {
@@ -12749,19 +12126,11 @@ function validate1049(data, { instancePath = "", parentData, parentDataProperty,
   validate1049.errors = vErrors;
   return errors === 0;
 }
-validate1049.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkListPositionsQueryMarket = validate1050;
 var schema1102 = { type: "string", enum: ["individual", "small-group"] };
 function validate1050(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1050.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data !== "string") {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "string" }, message: "must be string" };
     if (vErrors === null) {
@@ -12783,18 +12152,10 @@ function validate1050(data, { instancePath = "", parentData, parentDataProperty,
   validate1050.errors = vErrors;
   return errors === 0;
 }
-validate1050.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkListPositionsQueryQuarter = validate1051;
 function validate1051(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1051.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
     if (vErrors === null) {
@@ -12827,19 +12188,11 @@ function validate1051(data, { instancePath = "", parentData, parentDataProperty,
   validate1051.errors = vErrors;
   return errors === 0;
 }
-validate1051.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkLocation = validate1052;
 var formats2 = /^(?:[a-z][a-z0-9+\-.]*:)?(?:\/?\/(?:(?:[a-z0-9\-._~!$&'()*+,;=:]|%[0-9a-f]{2})*@)?(?:\[(?:(?:(?:(?:[0-9a-f]{1,4}:){6}|::(?:[0-9a-f]{1,4}:){5}|(?:[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){4}|(?:(?:[0-9a-f]{1,4}:){0,1}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){3}|(?:(?:[0-9a-f]{1,4}:){0,2}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){2}|(?:(?:[0-9a-f]{1,4}:){0,3}[0-9a-f]{1,4})?::[0-9a-f]{1,4}:|(?:(?:[0-9a-f]{1,4}:){0,4}[0-9a-f]{1,4})?::)(?:[0-9a-f]{1,4}:[0-9a-f]{1,4}|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?))|(?:(?:[0-9a-f]{1,4}:){0,5}[0-9a-f]{1,4})?::[0-9a-f]{1,4}|(?:(?:[0-9a-f]{1,4}:){0,6}[0-9a-f]{1,4})?::)|[Vv][0-9a-f]+\.[a-z0-9\-._~!$&'()*+,;=:]+)\]|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?)|(?:[a-z0-9\-._~!$&'"()*+,;=]|%[0-9a-f]{2})*)(?::\d*)?(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*|\/(?:(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?|(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?(?:\?(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?(?:#(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?$/i;
 function validate1052(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1052.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (!formats2.test(data)) {
       const err0 = { instancePath, schemaPath: "#/format", keyword: "format", params: { format: "uri-reference" }, message: 'must match format "' + "uri-reference" + '"' };
@@ -12862,19 +12215,11 @@ function validate1052(data, { instancePath = "", parentData, parentDataProperty,
   validate1052.errors = vErrors;
   return errors === 0;
 }
-validate1052.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkMarketDeclaration = validate1101;
 var schema258 = { type: "object", additionalProperties: false, properties: { benchmarkPlans: { type: "array", maxItems: 5000, if: { minItems: 5001 }, else: { items: { type: "object", additionalProperties: false, required: ["kind", "objectIds"], properties: { kind: { type: "string", enum: ["silver", "dental"] }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } }, objectIds: { type: "array", minItems: 1, maxItems: 5000, if: { minItems: 5001 }, else: { items: { $ref: "#/$defs/ObjectId" } } } } } } }, zipCodes: { type: "array", maxItems: 5000, if: { minItems: 5001 }, else: { items: { type: "object", additionalProperties: false, required: ["zipCode", "counties"], properties: { zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } } } } } }, crosswalk: { type: "array", maxItems: 20000, if: { minItems: 20001 }, else: { items: { type: "object", additionalProperties: false, required: ["from"], properties: { from: { type: "string", minLength: 1, maxLength: 64 }, to: { type: "string", minLength: 1, maxLength: 64 }, ageOffTo: { type: "string", minLength: 1, maxLength: 64 }, reason: { type: "integer", minimum: 0, maximum: 99 }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } }, zipCodes: { type: "array", minItems: 1, maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" } } } } } } } } };
 function validate1102(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1102.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
       if (!(key0 === "benchmarkPlans" || key0 === "zipCodes" || key0 === "crosswalk")) {
@@ -13943,17 +13288,9 @@ function validate1102(data, { instancePath = "", parentData, parentDataProperty,
   validate1102.errors = vErrors;
   return errors === 0;
 }
-validate1102.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1101(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1101.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1102(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1102.errors : append(vErrors, validate1102.errors);
     errors = vErrors.length;
@@ -13961,7 +13298,6 @@ function validate1101(data, { instancePath = "", parentData, parentDataProperty,
   validate1101.errors = vErrors;
   return errors === 0;
 }
-validate1101.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkMarketPositions = validate1104;
 var schema264 = { type: "object", additionalProperties: false, required: ["state", "planYear", "market", "age", "ratingAreas", "assumptions", "items"], properties: { state: { type: "string" }, planYear: { type: "integer", format: "int32" }, market: { type: "string", enum: ["individual", "small-group"] }, quarter: { type: "integer", format: "int32" }, age: { type: "integer", format: "int32" }, ratingAreas: { type: "array", items: { type: "object", additionalProperties: false, required: ["ratingArea", "counties", "benchmarks"], properties: { ratingArea: { type: "integer", format: "int32" }, counties: { type: "array", items: { $ref: "#/$defs/County" } }, benchmarks: { type: "array", items: { type: "object", additionalProperties: false, required: ["counties"], properties: { counties: { type: "array", items: { $ref: "#/$defs/County" } }, premium: { $ref: "#/$defs/Dollars" }, reason: { $ref: "#/$defs/NoBenchmarkReason" }, objectId: { type: "string" } } } } } } }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, items: { type: "array", items: { type: "object", additionalProperties: false, required: ["objectId", "positions"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, variant: { type: "string" }, positions: { type: "array", items: { $ref: "#/$defs/AreaPosition" } } } } } } };
 var schema268 = { type: "string", enum: ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] };
@@ -13969,13 +13305,6 @@ var schema270 = { type: "object", additionalProperties: false, required: ["ratin
 function validate136(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate136.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.ratingArea === undefined || !func3.call(data, "ratingArea")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "ratingArea" }, message: "must have required property '" + "ratingArea" + "'" };
@@ -14409,17 +13738,9 @@ function validate136(data, { instancePath = "", parentData, parentDataProperty, 
   validate136.errors = vErrors;
   return errors === 0;
 }
-validate136.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1105(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1105.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.state === undefined || !func3.call(data, "state")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "state" }, message: "must have required property '" + "state" + "'" };
@@ -15125,17 +14446,9 @@ function validate1105(data, { instancePath = "", parentData, parentDataProperty,
   validate1105.errors = vErrors;
   return errors === 0;
 }
-validate1105.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1104(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1104.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1105(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1105.errors : append(vErrors, validate1105.errors);
     errors = vErrors.length;
@@ -15143,19 +14456,11 @@ function validate1104(data, { instancePath = "", parentData, parentDataProperty,
   validate1104.errors = vErrors;
   return errors === 0;
 }
-validate1104.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkMergePatch = validate1108;
 var schema207 = { type: "object", additionalProperties: true, properties: { planType: { type: ["string", "null"] }, creationDate: { type: ["string", "null"] }, planName: { type: ["string", "null"] }, issuer: { type: ["string", "null"] }, planYear: { type: ["integer", "null"] }, validFrom: { type: ["string", "null"] }, validTo: { type: ["string", "null"] }, state: { type: ["string", "null"] }, market: { type: ["string", "null"] }, metalLevel: { type: ["string", "null"] }, documents: { type: ["object", "null"], additionalProperties: { type: ["string", "null"] } }, attributes: { type: ["object", "null"], additionalProperties: { type: ["string", "null"] } }, premiums: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } }, ehbShare: { type: ["number", "null"] }, offeredTo: { type: ["string", "null"] }, birthCost: { type: ["number", "null"] }, diabetesCost: { type: ["number", "null"] }, fractureCost: { type: ["number", "null"] }, planCostShares: { type: ["object", "null"], additionalProperties: true }, linkedPlanServices: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } }, benefits: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } } } };
 function validate1108(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1108.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.planType !== undefined && func3.call(data, "planType")) {
       let data0 = data.planType;
@@ -15638,18 +14943,10 @@ function validate1108(data, { instancePath = "", parentData, parentDataProperty,
   validate1108.errors = vErrors;
   return errors === 0;
 }
-validate1108.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkMetrics = validate1109;
 function validate1109(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1109.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data !== "string") {
     const err0 = { instancePath, schemaPath: "components#/$defs/Metrics/type", keyword: "type", params: { type: "string" }, message: "must be string" };
     if (vErrors === null) {
@@ -15662,18 +14959,10 @@ function validate1109(data, { instancePath = "", parentData, parentDataProperty,
   validate1109.errors = vErrors;
   return errors === 0;
 }
-validate1109.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkMonthlyPrice = validate1110;
 function validate1110(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1110.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data == "number" && isFinite(data)) {
     if (data > 1e5 || isNaN(data)) {
       const err0 = { instancePath, schemaPath: "components#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
@@ -15705,18 +14994,10 @@ function validate1110(data, { instancePath = "", parentData, parentDataProperty,
   validate1110.errors = vErrors;
   return errors === 0;
 }
-validate1110.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkNextLink = validate1053;
 function validate1053(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1053.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data !== "string") {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "string" }, message: "must be string" };
     if (vErrors === null) {
@@ -15729,18 +15010,10 @@ function validate1053(data, { instancePath = "", parentData, parentDataProperty,
   validate1053.errors = vErrors;
   return errors === 0;
 }
-validate1053.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkObjectId = validate1111;
 function validate1111(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1111.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (data.length > 128 && func0(data) > 128) {
       const err0 = { instancePath, schemaPath: "components#/$defs/ObjectId/maxLength", keyword: "maxLength", params: { limit: 128 }, message: "must NOT have more than 128 characters" };
@@ -15781,18 +15054,10 @@ function validate1111(data, { instancePath = "", parentData, parentDataProperty,
   validate1111.errors = vErrors;
   return errors === 0;
 }
-validate1111.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkOrg = validate1112;
 function validate1112(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1112.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (data.length > 255 && func0(data) > 255) {
       const err0 = { instancePath, schemaPath: "components#/$defs/Org/maxLength", keyword: "maxLength", params: { limit: 255 }, message: "must NOT have more than 255 characters" };
@@ -15833,7 +15098,6 @@ function validate1112(data, { instancePath = "", parentData, parentDataProperty,
   validate1112.errors = vErrors;
   return errors === 0;
 }
-validate1112.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkPipeline = validate1113;
 var schema568 = { type: "object", additionalProperties: false, required: ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], properties: { observedAt: { type: "string", format: "date-time" }, store: { type: "object", additionalProperties: false, properties: { id: { type: "string" }, refusal: { type: "string" } } }, generation: { type: "string" }, search: { $ref: "#/$defs/Backlog" }, history: { $ref: "#/$defs/Backlog" }, stream: { type: "object", additionalProperties: false, required: ["entries", "bytes", "limitBytes"], properties: { entries: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, oldestAt: { type: "string", format: "date-time" }, newestAt: { type: "string", format: "date-time" } } }, memory: { type: "object", additionalProperties: false, required: ["usedBytes", "warnings"], properties: { usedBytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, warnings: { type: "array", items: { type: "string" } } } }, durability: { type: "object", additionalProperties: false, required: ["evictionPolicy", "appendOnly", "warnings"], properties: { evictionPolicy: { type: "string" }, appendOnly: { type: "boolean" }, fsync: { type: "string" }, replicas: { type: "object", additionalProperties: false, required: ["required", "known"], properties: { required: { type: "integer", minimum: 0 }, known: { type: "integer", minimum: 0 } } }, warnings: { type: "array", items: { type: "string" } } } }, clock: { type: "object", additionalProperties: false, required: ["offsetSeconds", "warnings"], properties: { offsetSeconds: { type: "number" }, warnings: { type: "array", items: { type: "string" } } } }, settings: { type: "object", additionalProperties: false, required: ["warnings"], properties: { warnings: { type: "array", items: { type: "string" } } } }, rebuild: { type: "object", additionalProperties: false, required: ["rebuildId", "state", "plans", "rejected"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejected: { type: "integer", minimum: 0 } } }, relay: { type: "object", additionalProperties: false, properties: { waiting: { type: "integer", minimum: 0 }, oldestAt: { type: "string", format: "date-time" }, oldestAgeSeconds: { type: "number", minimum: 0 } } }, broker: { type: "object", additionalProperties: false, required: ["observedAt", "queues", "deadLetters"], properties: { observedAt: { type: "string", format: "date-time" }, queues: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "messages"], properties: { name: { type: "string" }, messages: { type: "integer", minimum: 0 } } } }, deadLetters: { type: "integer", minimum: 0 } } }, deadLetters: { type: "object", additionalProperties: false, required: ["stored", "bytes", "redriving"], properties: { stored: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, redriving: { type: "integer", minimum: 0 } } }, pauses: { type: "array", items: { type: "object", additionalProperties: false, required: ["process", "part", "reason", "since", "seenAt"], properties: { process: { type: "string" }, part: { type: "string" }, reason: { type: "string" }, since: { type: "string", format: "date-time" }, seenAt: { type: "string", format: "date-time" } } } }, historyLost: { type: "object", additionalProperties: false, required: ["foundAt", "before"], properties: { foundAt: { type: "string", format: "date-time" }, before: { type: "string", format: "date-time" } } }, drift: { type: "object", additionalProperties: false, required: ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], properties: { observedAt: { type: "string", format: "date-time" }, buckets: { type: "integer", minimum: 0 }, plans: { type: "integer", minimum: 0 }, documents: { type: "integer", minimum: 0 }, behind: { type: "integer", minimum: 0 }, repairs: { type: "integer", minimum: 0 } } } } };
 var schema572 = { type: "string", enum: ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
@@ -15841,13 +15105,6 @@ var pattern155 = new RegExp("^[0-9]{1,16}$", "u");
 function validate1114(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1114.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.observedAt === undefined || !func3.call(data, "observedAt")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "observedAt" }, message: "must have required property '" + "observedAt" + "'" };
@@ -18006,17 +17263,9 @@ function validate1114(data, { instancePath = "", parentData, parentDataProperty,
   validate1114.errors = vErrors;
   return errors === 0;
 }
-validate1114.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1113(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1113.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1114(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1114.errors : append(vErrors, validate1114.errors);
     errors = vErrors.length;
@@ -18024,18 +17273,10 @@ function validate1113(data, { instancePath = "", parentData, parentDataProperty,
   validate1113.errors = vErrors;
   return errors === 0;
 }
-validate1113.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkPlaces = validate1116;
 function validate217(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate217.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.county === undefined || !func3.call(data, "county")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "county" }, message: "must have required property '" + "county" + "'" };
@@ -18265,17 +17506,9 @@ function validate217(data, { instancePath = "", parentData, parentDataProperty, 
   validate217.errors = vErrors;
   return errors === 0;
 }
-validate217.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1117(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1117.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.items === undefined || !func3.call(data, "items")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" };
@@ -18377,17 +17610,9 @@ function validate1117(data, { instancePath = "", parentData, parentDataProperty,
   validate1117.errors = vErrors;
   return errors === 0;
 }
-validate1117.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1116(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1116.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1117(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1117.errors : append(vErrors, validate1117.errors);
     errors = vErrors.length;
@@ -18395,18 +17620,10 @@ function validate1116(data, { instancePath = "", parentData, parentDataProperty,
   validate1116.errors = vErrors;
   return errors === 0;
 }
-validate1116.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkPlan = validate1120;
 function validate1121(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1121.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.planCostShares === undefined || !func3.call(data, "planCostShares")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "planCostShares" }, message: "must have required property '" + "planCostShares" + "'" };
@@ -19557,17 +18774,9 @@ function validate1121(data, { instancePath = "", parentData, parentDataProperty,
   validate1121.errors = vErrors;
   return errors === 0;
 }
-validate1121.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1120(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1120.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1121(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1121.errors : append(vErrors, validate1121.errors);
     errors = vErrors.length;
@@ -19575,18 +18784,10 @@ function validate1120(data, { instancePath = "", parentData, parentDataProperty,
   validate1120.errors = vErrors;
   return errors === 0;
 }
-validate1120.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkPlanMerge = validate1127;
 function validate1127(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1127.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {} else {
     const err0 = { instancePath, schemaPath: "components#/$defs/PlanMerge/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
@@ -19599,18 +18800,10 @@ function validate1127(data, { instancePath = "", parentData, parentDataProperty,
   validate1127.errors = vErrors;
   return errors === 0;
 }
-validate1127.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkPlanObject = validate1128;
 function validate1129(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1129.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs0 = errors;
   let valid0 = false;
   const _mark0 = errors;
@@ -19620,9 +18813,6 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
     errors = vErrors.length;
   }
   var _valid0 = _errs1 === errors;
-  if (_valid0) {
-    var props0 = true;
-  }
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs2 = errors;
@@ -19631,11 +18821,6 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
     errors = vErrors.length;
   }
   var _valid1 = _errs2 === errors;
-  if (_valid1) {
-    if (props0 !== true) {
-      props0 = true;
-    }
-  }
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   const _errs3 = errors;
@@ -19644,11 +18829,6 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
     errors = vErrors.length;
   }
   var _valid2 = _errs3 === errors;
-  if (_valid2) {
-    if (props0 !== true) {
-      props0 = true;
-    }
-  }
   valid0 = valid0 || _valid2;
   const _mark3 = errors;
   const _errs4 = errors;
@@ -19657,11 +18837,6 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
     errors = vErrors.length;
   }
   var _valid3 = _errs4 === errors;
-  if (_valid3) {
-    if (props0 !== true) {
-      props0 = true;
-    }
-  }
   valid0 = valid0 || _valid3;
   const _mark4 = errors;
   const _errs5 = errors;
@@ -19670,11 +18845,6 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
     errors = vErrors.length;
   }
   var _valid4 = _errs5 === errors;
-  if (_valid4) {
-    if (props0 !== true) {
-      props0 = true;
-    }
-  }
   valid0 = valid0 || _valid4;
   const _mark5 = errors;
   if (!valid0) {
@@ -19710,43 +18880,23 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
     }
   }
   validate1129.errors = vErrors;
-  evaluated0.props = props0;
   return errors === 0;
 }
-validate1129.evaluated = { dynamicProps: true, dynamicItems: false };
 function validate1128(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1128.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1129(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1129.errors : append(vErrors, validate1129.errors);
     errors = vErrors.length;
-  } else {
-    var props0 = validate1129.evaluated.props;
   }
   validate1128.errors = vErrors;
-  evaluated0.props = props0;
   return errors === 0;
 }
-validate1128.evaluated = { dynamicProps: true, dynamicItems: false };
 var checkPlanPage = validate1136;
 var schema475 = { type: "object", additionalProperties: false, required: ["objectId", "_org", "planType", "creationDate", "revision", "etag"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, planType: { type: "string" }, creationDate: { $ref: "#/$defs/CalendarDate" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, planName: { type: "string" }, issuer: { type: "string" }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, state: { type: "string" }, metalLevel: { type: "string" }, deductible: { $ref: "#/$defs/Amount" }, outOfPocketLimit: { $ref: "#/$defs/Amount" }, serviceCopay: { $ref: "#/$defs/Amount" }, coinsurance: { $ref: "#/$defs/Coinsurance" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, premium: { $ref: "#/$defs/Amount" }, yearWithoutCare: { $ref: "#/$defs/Amount" }, yearWithDiabetes: { $ref: "#/$defs/Amount" }, yearAtMost: { $ref: "#/$defs/Amount" }, plan: { $ref: "#/$defs/Plan" }, highlights: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "string" } } } } };
 function validate209(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate209.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.objectId === undefined || !func3.call(data, "objectId")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" };
@@ -20443,17 +19593,9 @@ function validate209(data, { instancePath = "", parentData, parentDataProperty, 
   validate209.errors = vErrors;
   return errors === 0;
 }
-validate209.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1137(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1137.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.items === undefined || !func3.call(data, "items")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" };
@@ -21525,17 +20667,9 @@ function validate1137(data, { instancePath = "", parentData, parentDataProperty,
   validate1137.errors = vErrors;
   return errors === 0;
 }
-validate1137.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1136(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1136.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1137(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1137.errors : append(vErrors, validate1137.errors);
     errors = vErrors.length;
@@ -21543,18 +20677,10 @@ function validate1136(data, { instancePath = "", parentData, parentDataProperty,
   validate1136.errors = vErrors;
   return errors === 0;
 }
-validate1136.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkPosition = validate1140;
 function validate1140(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1140.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (!pattern1.test(data)) {
       const err0 = { instancePath, schemaPath: "components#/$defs/Position/pattern", keyword: "pattern", params: { pattern: "^[A-Za-z0-9._~-]{1,2048}$" }, message: 'must match pattern "' + "^[A-Za-z0-9._~-]{1,2048}$" + '"' };
@@ -21577,18 +20703,10 @@ function validate1140(data, { instancePath = "", parentData, parentDataProperty,
   validate1140.errors = vErrors;
   return errors === 0;
 }
-validate1140.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkPrefer = validate1054;
 function validate1054(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1054.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (data.length > 1024 && func0(data) > 1024) {
       const err0 = { instancePath, schemaPath: "#/maxLength", keyword: "maxLength", params: { limit: 1024 }, message: "must NOT have more than 1024 characters" };
@@ -21611,19 +20729,11 @@ function validate1054(data, { instancePath = "", parentData, parentDataProperty,
   validate1054.errors = vErrors;
   return errors === 0;
 }
-validate1054.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkProblem = validate1141;
 var formats0 = require_formats().fullFormats.uri;
 function validate97(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate97.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.pointer === undefined || !func3.call(data, "pointer")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "pointer" }, message: "must have required property '" + "pointer" + "'" };
@@ -21728,17 +20838,9 @@ function validate97(data, { instancePath = "", parentData, parentDataProperty, r
   validate97.errors = vErrors;
   return errors === 0;
 }
-validate97.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1142(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1142.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.type === undefined || !func3.call(data, "type")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "type" }, message: "must have required property '" + "type" + "'" };
@@ -22053,17 +21155,9 @@ function validate1142(data, { instancePath = "", parentData, parentDataProperty,
   validate1142.errors = vErrors;
   return errors === 0;
 }
-validate1142.evaluated = { props: { type: true, title: true, status: true, detail: true, instance: true, owner: true, counties: true, errors: true }, dynamicProps: false, dynamicItems: false };
 function validate1141(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1141.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1142(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1142.errors : append(vErrors, validate1142.errors);
     errors = vErrors.length;
@@ -22071,7 +21165,6 @@ function validate1141(data, { instancePath = "", parentData, parentDataProperty,
   validate1141.errors = vErrors;
   return errors === 0;
 }
-validate1141.evaluated = { props: { type: true, title: true, status: true, detail: true, instance: true, owner: true, counties: true, errors: true }, dynamicProps: false, dynamicItems: false };
 var checkQuote = validate1145;
 var schema330 = { type: "object", additionalProperties: false, required: ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], properties: { planYear: { type: "integer", format: "int32" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, state: { type: "string" }, needsZipCode: { type: "boolean" }, subsidy: { $ref: "#/$defs/Subsidy" }, people: { type: "array", items: { type: "object", additionalProperties: false, required: ["program", "isQuoted"], properties: { program: { $ref: "#/$defs/Program" }, isQuoted: { type: "boolean" } } } }, familyTier: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/QuoteItem" } }, total: { type: "integer", format: "int32" }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, leftOutTotal: { type: "integer", format: "int32" }, facets: { type: "object", additionalProperties: false, required: ["metalLevel", "planType", "issuer", "features"], properties: { metalLevel: { $ref: "#/$defs/FacetValues" }, planType: { $ref: "#/$defs/FacetValues" }, issuer: { $ref: "#/$defs/FacetValues" }, features: { $ref: "#/$defs/FacetValues" } } }, careYears: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "label", "care"], properties: { name: { type: "string" }, label: { type: "string" }, care: { type: "array", items: { $ref: "#/$defs/Care" } } } } }, defaultPrices: { type: "array", items: { type: "object", additionalProperties: false, required: ["service", "name", "price"], properties: { service: { type: "string" }, name: { type: "string" }, price: { $ref: "#/$defs/Dollars" } } } }, renewal: { $ref: "#/$defs/Renewal" }, previousPlans: { type: "array", items: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" } } } }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
 var schema289 = { type: "string", enum: ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
@@ -22079,13 +21172,6 @@ var schema332 = { type: "object", additionalProperties: false, required: ["statu
 function validate169(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate169.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.status === undefined || !func3.call(data, "status")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "status" }, message: "must have required property '" + "status" + "'" };
@@ -22532,18 +21618,10 @@ function validate169(data, { instancePath = "", parentData, parentDataProperty, 
   validate169.errors = vErrors;
   return errors === 0;
 }
-validate169.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema341 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "credit", "netPremium", "isStandardized", "hasAdultDental"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, variant: { type: "string" }, variantLabel: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, careCost: { $ref: "#/$defs/Dollars" }, careCostParts: { type: "object", additionalProperties: false, required: ["deductible", "copay", "coinsurance", "notCovered"], properties: { deductible: { $ref: "#/$defs/Dollars" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { $ref: "#/$defs/Dollars" }, notCovered: { $ref: "#/$defs/Dollars" } } }, yearlyCost: { $ref: "#/$defs/Dollars" }, worstCase: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, deductiblePerPerson: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, drugDeductiblePerPerson: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, outOfPocketLimitPerPerson: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, needsReferral: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, services: { type: "array", items: { type: "object", additionalProperties: false, required: ["service"], properties: { service: { type: "string" }, covered: { type: "boolean" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { type: "number" }, per: { $ref: "#/$defs/Per" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, text: { type: "string" }, limit: { type: "object", additionalProperties: false, required: ["quantity", "unit", "period"], properties: { quantity: { type: "number" }, unit: { type: "string" }, period: { type: "string" } } }, freeVisits: { type: "integer", format: "int32" }, copayVisits: { type: "integer", format: "int32" }, maxCopayDays: { type: "integer", format: "int32" }, maxCoinsurance: { $ref: "#/$defs/Dollars" }, isExcludedFromOutOfPocketLimit: { type: "boolean" } } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
 function validate171(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate171.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.objectId === undefined || !func3.call(data, "objectId")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" };
@@ -23699,17 +22777,9 @@ function validate171(data, { instancePath = "", parentData, parentDataProperty, 
   validate171.errors = vErrors;
   return errors === 0;
 }
-validate171.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate146(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate146.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.service === undefined || !func3.call(data, "service")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "service" }, message: "must have required property '" + "service" + "'" };
@@ -23869,18 +22939,10 @@ function validate146(data, { instancePath = "", parentData, parentDataProperty, 
   validate146.errors = vErrors;
   return errors === 0;
 }
-validate146.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema369 = { type: "object", additionalProperties: false, required: ["status", "detail", "previous", "notes"], properties: { status: { type: "string", enum: ["same-plan", "other-plan", "other-insurer", "unknown-premium", "ended", "not-stored", "not-offered", "needs-zip-code", "ambiguous"] }, detail: { type: "string" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, previous: { type: "object", additionalProperties: false, required: ["planYear", "objectId"], properties: { planYear: { type: "integer", format: "int32" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, subsidy: { $ref: "#/$defs/Subsidy" } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
 function validate174(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate174.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.status === undefined || !func3.call(data, "status")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "status" }, message: "must have required property '" + "status" + "'" };
@@ -24320,17 +23382,9 @@ function validate174(data, { instancePath = "", parentData, parentDataProperty, 
   validate174.errors = vErrors;
   return errors === 0;
 }
-validate174.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1146(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1146.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.planYear === undefined || !func3.call(data, "planYear")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "planYear" }, message: "must have required property '" + "planYear" + "'" };
@@ -25902,17 +24956,9 @@ function validate1146(data, { instancePath = "", parentData, parentDataProperty,
   validate1146.errors = vErrors;
   return errors === 0;
 }
-validate1146.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1145(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1145.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1146(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1146.errors : append(vErrors, validate1146.errors);
     errors = vErrors.length;
@@ -25920,7 +24966,6 @@ function validate1145(data, { instancePath = "", parentData, parentDataProperty,
   validate1145.errors = vErrors;
   return errors === 0;
 }
-validate1145.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkQuoteRequest = validate1152;
 var schema284 = { type: "object", additionalProperties: false, required: ["people"], properties: { planYear: { type: "integer", minimum: 1900, maximum: 2999 }, effectiveDate: { $ref: "#/$defs/Day" }, county: { $ref: "#/$defs/County" }, zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, org: { $ref: "#/$defs/Org" }, income: { type: "number", minimum: 0, maximum: 1e8 }, householdSize: { type: "integer", minimum: 1, maximum: 50 }, people: { type: "array", minItems: 1, maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/QuotePerson" } } }, benchmark: { $ref: "#/$defs/MonthlyPrice" }, credit: { $ref: "#/$defs/MonthlyPrice" }, currentPlan: { $ref: "#/$defs/ObjectId" }, previousIncome: { type: "number", minimum: 0, maximum: 1e8 }, hasCatastrophicExemption: { type: "boolean" }, coverage: { type: "string", enum: ["medical", "dental"] }, market: { type: "string", enum: ["individual", "small-group"] }, exchange: { type: "string", enum: ["on", "off", "any"] }, filter: { $ref: "#/$defs/QuoteFilter" }, services: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ServiceCode" } } }, sort: { type: "string", enum: ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit"] }, offset: { type: "integer", minimum: 0, maximum: 1e5 }, limit: { type: "integer", minimum: 0, maximum: 200 }, include: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "string", enum: ["facets", "careYears", "previousPlans"] } } } } };
 var schema288 = { type: "object", additionalProperties: false, required: ["age"], properties: { age: { type: "integer", minimum: 0, maximum: 120 }, needsCoverage: { type: "boolean" }, isCreditEligible: { type: "boolean" }, isPregnant: { type: "boolean" }, usesTobacco: { type: "boolean" }, isTribalMember: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] }, program: { $ref: "#/$defs/Program" }, careYear: { $ref: "#/$defs/CareYearName" }, care: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { $ref: "#/$defs/Care" } } } } };
@@ -25928,13 +24973,6 @@ var schema290 = { type: "string", enum: ["low", "medium", "high", "diabetes", "b
 function validate145(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate145.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.age === undefined || !func3.call(data, "age")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "age" }, message: "must have required property '" + "age" + "'" };
@@ -26186,17 +25224,9 @@ function validate145(data, { instancePath = "", parentData, parentDataProperty, 
   validate145.errors = vErrors;
   return errors === 0;
 }
-validate145.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1153(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1153.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.people === undefined || !func3.call(data, "people")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "people" }, message: "must have required property '" + "people" + "'" };
@@ -27018,17 +26048,9 @@ function validate1153(data, { instancePath = "", parentData, parentDataProperty,
   validate1153.errors = vErrors;
   return errors === 0;
 }
-validate1153.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1152(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1152.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1153(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1153.errors : append(vErrors, validate1153.errors);
     errors = vErrors.length;
@@ -27036,19 +26058,11 @@ function validate1152(data, { instancePath = "", parentData, parentDataProperty,
   validate1152.errors = vErrors;
   return errors === 0;
 }
-validate1152.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkRebuild = validate1157;
 var schema581 = { type: "object", additionalProperties: false, required: ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, generation: { type: "string" }, mapping: { type: "string" }, startedBy: { $ref: "#/$defs/Actor" }, requestedAt: { type: "string", format: "date-time" }, beganAt: { type: "string", format: "date-time" }, endedAt: { type: "string", format: "date-time" }, outcome: { type: "string", enum: ["finished", "failed", "abandoned"] }, reason: { type: "string" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejections: { type: "object", additionalProperties: false, required: ["count", "isComplete", "items"], properties: { count: { type: "integer", minimum: 0 }, isComplete: { type: "boolean" }, items: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "revision", "reason"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, reason: { type: "string" } } } } } } } } };
 function validate1158(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1158.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.rebuildId === undefined || !func3.call(data, "rebuildId")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "rebuildId" }, message: "must have required property '" + "rebuildId" + "'" };
@@ -27679,17 +26693,9 @@ function validate1158(data, { instancePath = "", parentData, parentDataProperty,
   validate1158.errors = vErrors;
   return errors === 0;
 }
-validate1158.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1157(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1157.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1158(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1158.errors : append(vErrors, validate1158.errors);
     errors = vErrors.length;
@@ -27697,18 +26703,10 @@ function validate1157(data, { instancePath = "", parentData, parentDataProperty,
   validate1157.errors = vErrors;
   return errors === 0;
 }
-validate1157.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkRebuildId = validate1160;
 function validate1160(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1160.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (!pattern155.test(data)) {
       const err0 = { instancePath, schemaPath: "components#/$defs/RebuildId/pattern", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' };
@@ -27731,18 +26729,10 @@ function validate1160(data, { instancePath = "", parentData, parentDataProperty,
   validate1160.errors = vErrors;
   return errors === 0;
 }
-validate1160.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkRedriveCount = validate1161;
 function validate1161(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1161.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.redriving === undefined || !func3.call(data, "redriving")) {
       const err0 = { instancePath, schemaPath: "components#/$defs/RedriveCount/required", keyword: "required", params: { missingProperty: "redriving" }, message: "must have required property '" + "redriving" + "'" };
@@ -27799,18 +26789,10 @@ function validate1161(data, { instancePath = "", parentData, parentDataProperty,
   validate1161.errors = vErrors;
   return errors === 0;
 }
-validate1161.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkRetryAfter = validate1055;
 function validate1055(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1055.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
     if (vErrors === null) {
@@ -27834,19 +26816,11 @@ function validate1055(data, { instancePath = "", parentData, parentDataProperty,
   validate1055.errors = vErrors;
   return errors === 0;
 }
-validate1055.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkRevision = validate1162;
 var schema530 = { type: "string", enum: ["create", "replace", "patch", "delete", "repair"] };
 function validate1163(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1163.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.revision === undefined || !func3.call(data, "revision")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "revision" }, message: "must have required property '" + "revision" + "'" };
@@ -28127,17 +27101,9 @@ function validate1163(data, { instancePath = "", parentData, parentDataProperty,
   validate1163.errors = vErrors;
   return errors === 0;
 }
-validate1163.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1162(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1162.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1163(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1163.errors : append(vErrors, validate1163.errors);
     errors = vErrors.length;
@@ -28145,18 +27111,10 @@ function validate1162(data, { instancePath = "", parentData, parentDataProperty,
   validate1162.errors = vErrors;
   return errors === 0;
 }
-validate1162.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkRevisionNumber = validate1166;
 function validate1166(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1166.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
     const err0 = { instancePath, schemaPath: "components#/$defs/RevisionNumber/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
     if (vErrors === null) {
@@ -28189,18 +27147,10 @@ function validate1166(data, { instancePath = "", parentData, parentDataProperty,
   validate1166.errors = vErrors;
   return errors === 0;
 }
-validate1166.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkRevisionPage = validate1167;
 function validate230(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate230.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.revision === undefined || !func3.call(data, "revision")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "revision" }, message: "must have required property '" + "revision" + "'" };
@@ -28413,17 +27363,9 @@ function validate230(data, { instancePath = "", parentData, parentDataProperty, 
   validate230.errors = vErrors;
   return errors === 0;
 }
-validate230.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1168(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1168.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.items === undefined || !func3.call(data, "items")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" };
@@ -28536,17 +27478,9 @@ function validate1168(data, { instancePath = "", parentData, parentDataProperty,
   validate1168.errors = vErrors;
   return errors === 0;
 }
-validate1168.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1167(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1167.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1168(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1168.errors : append(vErrors, validate1168.errors);
     errors = vErrors.length;
@@ -28554,7 +27488,6 @@ function validate1167(data, { instancePath = "", parentData, parentDataProperty,
   validate1167.errors = vErrors;
   return errors === 0;
 }
-validate1167.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkSearchRequest = validate1171;
 var schema644 = { type: "object", additionalProperties: false, properties: { query: { $ref: "#/$defs/SearchQuery" }, size: { type: "integer", minimum: 0, maximum: 100 }, sort: { $ref: "#/$defs/SearchSort" }, aggs: { $ref: "#/$defs/SearchAggregations" }, highlight: { $ref: "#/$defs/SearchHighlight" }, _source: { $ref: "#/$defs/SearchSource" }, track_total_hits: { anyOf: [{ title: "a boolean", type: "boolean" }, { title: "an integer from 1 to 100000", type: "integer", minimum: 1, maximum: 1e5 }] }, paged: { type: "boolean" }, cursor: { type: "string", minLength: 1, maxLength: 32768 } } };
 var schema645 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { match: { $ref: "#/$defs/MatchClause" }, match_phrase: { $ref: "#/$defs/MatchPhraseClause" }, multi_match: { $ref: "#/$defs/MultiMatchClause" }, term: { $ref: "#/$defs/TermClause" }, terms: { $ref: "#/$defs/TermsClause" }, range: { $ref: "#/$defs/RangeClause" }, exists: { $ref: "#/$defs/ExistsClause" }, prefix: { $ref: "#/$defs/PrefixClause" }, ids: { $ref: "#/$defs/IdsClause" }, bool: { $ref: "#/$defs/BoolClause" }, has_child: { $ref: "#/$defs/HasChildClause" }, has_parent: { $ref: "#/$defs/HasParentClause" }, parent_id: { $ref: "#/$defs/ParentIdClause" }, match_all: { $ref: "#/$defs/MatchAllClause" } } };
@@ -28562,13 +27495,6 @@ var schema646 = { type: "object", additionalProperties: false, minProperties: 1,
 function validate301(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate301.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.query === undefined || !func3.call(data, "query")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "query" }, message: "must have required property '" + "query" + "'" };
@@ -28673,17 +27599,9 @@ function validate301(data, { instancePath = "", parentData, parentDataProperty, 
   validate301.errors = vErrors;
   return errors === 0;
 }
-validate301.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate300(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate300.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs0 = errors;
   let valid0 = false;
   const _mark0 = errors;
@@ -28734,9 +27652,6 @@ function validate300(data, { instancePath = "", parentData, parentDataProperty, 
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
-  if (_valid1) {
-    var props0 = true;
-  }
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
@@ -28772,20 +27687,11 @@ function validate300(data, { instancePath = "", parentData, parentDataProperty, 
     }
   }
   validate300.errors = vErrors;
-  evaluated0.props = props0;
   return errors === 0;
 }
-validate300.evaluated = { dynamicProps: true, dynamicItems: false };
 function validate310(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate310.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.query === undefined || !func3.call(data, "query")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "query" }, message: "must have required property '" + "query" + "'" };
@@ -28962,17 +27868,9 @@ function validate310(data, { instancePath = "", parentData, parentDataProperty, 
   validate310.errors = vErrors;
   return errors === 0;
 }
-validate310.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate309(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate309.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs0 = errors;
   let valid0 = false;
   const _mark0 = errors;
@@ -29095,9 +27993,6 @@ function validate309(data, { instancePath = "", parentData, parentDataProperty, 
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
-  if (_valid3) {
-    var props0 = true;
-  }
   valid0 = valid0 || _valid3;
   const _mark5 = errors;
   if (!valid0) {
@@ -29133,21 +28028,12 @@ function validate309(data, { instancePath = "", parentData, parentDataProperty, 
     }
   }
   validate309.errors = vErrors;
-  evaluated0.props = props0;
   return errors === 0;
 }
-validate309.evaluated = { dynamicProps: true, dynamicItems: false };
 var schema657 = { type: "object", additionalProperties: false, required: ["query"], properties: { query: { $ref: "#/$defs/SearchText" }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
 function validate314(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate314.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.query === undefined || !func3.call(data, "query")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "query" }, message: "must have required property '" + "query" + "'" };
@@ -29273,17 +28159,9 @@ function validate314(data, { instancePath = "", parentData, parentDataProperty, 
   validate314.errors = vErrors;
   return errors === 0;
 }
-validate314.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate313(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate313.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs0 = errors;
   let valid0 = false;
   const _mark0 = errors;
@@ -29334,9 +28212,6 @@ function validate313(data, { instancePath = "", parentData, parentDataProperty, 
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
-  if (_valid1) {
-    var props0 = true;
-  }
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
@@ -29372,20 +28247,11 @@ function validate313(data, { instancePath = "", parentData, parentDataProperty, 
     }
   }
   validate313.errors = vErrors;
-  evaluated0.props = props0;
   return errors === 0;
 }
-validate313.evaluated = { dynamicProps: true, dynamicItems: false };
 function validate320(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate320.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.query === undefined || !func3.call(data, "query")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "query" }, message: "must have required property '" + "query" + "'" };
@@ -29462,17 +28328,9 @@ function validate320(data, { instancePath = "", parentData, parentDataProperty, 
   validate320.errors = vErrors;
   return errors === 0;
 }
-validate320.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate319(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate319.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs0 = errors;
   let valid0 = false;
   const _mark0 = errors;
@@ -29495,9 +28353,6 @@ function validate319(data, { instancePath = "", parentData, parentDataProperty, 
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
-  if (_valid1) {
-    var props0 = true;
-  }
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
@@ -29533,20 +28388,11 @@ function validate319(data, { instancePath = "", parentData, parentDataProperty, 
     }
   }
   validate319.errors = vErrors;
-  evaluated0.props = props0;
   return errors === 0;
 }
-validate319.evaluated = { dynamicProps: true, dynamicItems: false };
 function validate345(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate345.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.query === undefined || !func3.call(data, "query")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "query" }, message: "must have required property '" + "query" + "'" };
@@ -29622,17 +28468,9 @@ function validate345(data, { instancePath = "", parentData, parentDataProperty, 
   validate345.errors = vErrors;
   return errors === 0;
 }
-validate345.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate344(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate344.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs0 = errors;
   let valid0 = false;
   const _mark0 = errors;
@@ -29655,9 +28493,6 @@ function validate344(data, { instancePath = "", parentData, parentDataProperty, 
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
-  if (_valid1) {
-    var props0 = true;
-  }
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
@@ -29693,20 +28528,11 @@ function validate344(data, { instancePath = "", parentData, parentDataProperty, 
     }
   }
   validate344.errors = vErrors;
-  evaluated0.props = props0;
   return errors === 0;
 }
-validate344.evaluated = { dynamicProps: true, dynamicItems: false };
 function validate299(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate299.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (Object.keys(data).length > 1) {
       const err0 = { instancePath, schemaPath: "#/maxProperties", keyword: "maxProperties", params: { limit: 1 }, message: "must NOT have more than 1 properties" };
@@ -29959,17 +28785,9 @@ function validate299(data, { instancePath = "", parentData, parentDataProperty, 
   validate299.errors = vErrors;
   return errors === 0;
 }
-validate299.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate353(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate353.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.query === undefined || !func3.call(data, "query")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "query" }, message: "must have required property '" + "query" + "'" };
@@ -30106,17 +28924,9 @@ function validate353(data, { instancePath = "", parentData, parentDataProperty, 
   validate353.errors = vErrors;
   return errors === 0;
 }
-validate353.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate352(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate352.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs0 = errors;
   let valid0 = false;
   const _mark0 = errors;
@@ -30167,9 +28977,6 @@ function validate352(data, { instancePath = "", parentData, parentDataProperty, 
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
-  if (_valid1) {
-    var props0 = true;
-  }
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
@@ -30205,20 +29012,11 @@ function validate352(data, { instancePath = "", parentData, parentDataProperty, 
     }
   }
   validate352.errors = vErrors;
-  evaluated0.props = props0;
   return errors === 0;
 }
-validate352.evaluated = { dynamicProps: true, dynamicItems: false };
 function validate351(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate351.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (Object.keys(data).length > 1) {
       const err0 = { instancePath, schemaPath: "#/maxProperties", keyword: "maxProperties", params: { limit: 1 }, message: "must NOT have more than 1 properties" };
@@ -30273,19 +29071,11 @@ function validate351(data, { instancePath = "", parentData, parentDataProperty, 
   validate351.errors = vErrors;
   return errors === 0;
 }
-validate351.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema671 = { type: "object", additionalProperties: false, required: ["query", "fields"], properties: { query: { $ref: "#/$defs/SearchText" }, fields: { type: "array", minItems: 1, maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/WordsField" } } }, type: { type: "string", enum: ["best_fields", "most_fields", "phrase"] }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
 var schema673 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
 function validate358(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate358.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.query === undefined || !func3.call(data, "query")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "query" }, message: "must have required property '" + "query" + "'" };
@@ -30533,18 +29323,10 @@ function validate358(data, { instancePath = "", parentData, parentDataProperty, 
   validate358.errors = vErrors;
   return errors === 0;
 }
-validate358.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema675 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermText" }, planId: { $ref: "#/$defs/TermText" }, relation: { $ref: "#/$defs/TermRelation" }, revision: { $ref: "#/$defs/TermNumber" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, creationDate: { $ref: "#/$defs/TermDate" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, planYear: { $ref: "#/$defs/TermNumber" }, validFrom: { $ref: "#/$defs/TermDate" }, validTo: { $ref: "#/$defs/TermDate" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, birthCost: { $ref: "#/$defs/TermNumber" }, diabetesCost: { $ref: "#/$defs/TermNumber" }, fractureCost: { $ref: "#/$defs/TermNumber" }, deductible: { $ref: "#/$defs/TermNumber" }, copay: { $ref: "#/$defs/TermNumber" }, familyDeductible: { $ref: "#/$defs/TermNumber" }, drugDeductible: { $ref: "#/$defs/TermNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermNumber" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, covered: { $ref: "#/$defs/TermFlag" }, coinsurance: { $ref: "#/$defs/TermNumber" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
 function validate362(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate362.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.value === undefined || !func3.call(data, "value")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" };
@@ -30649,17 +29431,9 @@ function validate362(data, { instancePath = "", parentData, parentDataProperty, 
   validate362.errors = vErrors;
   return errors === 0;
 }
-validate362.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate361(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate361.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs0 = errors;
   let valid0 = false;
   const _mark0 = errors;
@@ -30710,9 +29484,6 @@ function validate361(data, { instancePath = "", parentData, parentDataProperty, 
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
-  if (_valid1) {
-    var props0 = true;
-  }
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
@@ -30748,21 +29519,12 @@ function validate361(data, { instancePath = "", parentData, parentDataProperty, 
     }
   }
   validate361.errors = vErrors;
-  evaluated0.props = props0;
   return errors === 0;
 }
-validate361.evaluated = { dynamicProps: true, dynamicItems: false };
 var schema681 = { type: "string", enum: ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
 function validate367(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate367.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.value === undefined || !func3.call(data, "value")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" };
@@ -30848,17 +29610,9 @@ function validate367(data, { instancePath = "", parentData, parentDataProperty, 
   validate367.errors = vErrors;
   return errors === 0;
 }
-validate367.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate366(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate366.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs0 = errors;
   let valid0 = false;
   const _mark0 = errors;
@@ -30890,9 +29644,6 @@ function validate366(data, { instancePath = "", parentData, parentDataProperty, 
     errors = vErrors.length;
   }
   var _valid1 = _errs4 === errors;
-  if (_valid1) {
-    var props0 = true;
-  }
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
@@ -30928,20 +29679,11 @@ function validate366(data, { instancePath = "", parentData, parentDataProperty, 
     }
   }
   validate366.errors = vErrors;
-  evaluated0.props = props0;
   return errors === 0;
 }
-validate366.evaluated = { dynamicProps: true, dynamicItems: false };
 function validate371(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate371.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.value === undefined || !func3.call(data, "value")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" };
@@ -31018,17 +29760,9 @@ function validate371(data, { instancePath = "", parentData, parentDataProperty, 
   validate371.errors = vErrors;
   return errors === 0;
 }
-validate371.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate370(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate370.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs0 = errors;
   let valid0 = false;
   const _mark0 = errors;
@@ -31051,9 +29785,6 @@ function validate370(data, { instancePath = "", parentData, parentDataProperty, 
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
-  if (_valid1) {
-    var props0 = true;
-  }
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
@@ -31089,20 +29820,11 @@ function validate370(data, { instancePath = "", parentData, parentDataProperty, 
     }
   }
   validate370.errors = vErrors;
-  evaluated0.props = props0;
   return errors === 0;
 }
-validate370.evaluated = { dynamicProps: true, dynamicItems: false };
 function validate379(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate379.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.value === undefined || !func3.call(data, "value")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" };
@@ -31279,17 +30001,9 @@ function validate379(data, { instancePath = "", parentData, parentDataProperty, 
   validate379.errors = vErrors;
   return errors === 0;
 }
-validate379.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate378(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate378.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs0 = errors;
   let valid0 = false;
   const _mark0 = errors;
@@ -31412,9 +30126,6 @@ function validate378(data, { instancePath = "", parentData, parentDataProperty, 
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
-  if (_valid3) {
-    var props0 = true;
-  }
   valid0 = valid0 || _valid3;
   const _mark5 = errors;
   if (!valid0) {
@@ -31450,20 +30161,11 @@ function validate378(data, { instancePath = "", parentData, parentDataProperty, 
     }
   }
   validate378.errors = vErrors;
-  evaluated0.props = props0;
   return errors === 0;
 }
-validate378.evaluated = { dynamicProps: true, dynamicItems: false };
 function validate406(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate406.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.value === undefined || !func3.call(data, "value")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" };
@@ -31539,17 +30241,9 @@ function validate406(data, { instancePath = "", parentData, parentDataProperty, 
   validate406.errors = vErrors;
   return errors === 0;
 }
-validate406.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate405(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate405.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs0 = errors;
   let valid0 = false;
   const _mark0 = errors;
@@ -31572,9 +30266,6 @@ function validate405(data, { instancePath = "", parentData, parentDataProperty, 
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
-  if (_valid1) {
-    var props0 = true;
-  }
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
@@ -31610,20 +30301,11 @@ function validate405(data, { instancePath = "", parentData, parentDataProperty, 
     }
   }
   validate405.errors = vErrors;
-  evaluated0.props = props0;
   return errors === 0;
 }
-validate405.evaluated = { dynamicProps: true, dynamicItems: false };
 function validate360(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate360.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (Object.keys(data).length > 1) {
       const err0 = { instancePath, schemaPath: "#/maxProperties", keyword: "maxProperties", params: { limit: 1 }, message: "must NOT have more than 1 properties" };
@@ -31876,18 +30558,10 @@ function validate360(data, { instancePath = "", parentData, parentDataProperty, 
   validate360.errors = vErrors;
   return errors === 0;
 }
-validate360.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema696 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermsText" }, planId: { $ref: "#/$defs/TermsText" }, _org: { $ref: "#/$defs/TermsText" }, objectId: { $ref: "#/$defs/TermsText" }, objectType: { $ref: "#/$defs/TermsText" }, planType: { $ref: "#/$defs/TermsText" }, creationDate: { $ref: "#/$defs/TermsDate" }, "planName.keyword": { $ref: "#/$defs/TermsText" }, issuer: { $ref: "#/$defs/TermsText" }, planYear: { $ref: "#/$defs/TermsNumber" }, validFrom: { $ref: "#/$defs/TermsDate" }, validTo: { $ref: "#/$defs/TermsDate" }, state: { $ref: "#/$defs/TermsText" }, market: { $ref: "#/$defs/TermsText" }, metalLevel: { $ref: "#/$defs/TermsText" }, birthCost: { $ref: "#/$defs/TermsNumber" }, diabetesCost: { $ref: "#/$defs/TermsNumber" }, fractureCost: { $ref: "#/$defs/TermsNumber" }, deductible: { $ref: "#/$defs/TermsNumber" }, copay: { $ref: "#/$defs/TermsNumber" }, familyDeductible: { $ref: "#/$defs/TermsNumber" }, drugDeductible: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermsNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermsNumber" }, "name.keyword": { $ref: "#/$defs/TermsText" }, code: { $ref: "#/$defs/TermsText" }, coinsurance: { $ref: "#/$defs/TermsNumber" }, deductibleApplies: { $ref: "#/$defs/TermsText" } } };
 function validate413(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate413.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs1 = errors;
   let valid0 = true;
   const _errs2 = errors;
@@ -31958,9 +30632,6 @@ function validate413(data, { instancePath = "", parentData, parentDataProperty, 
     }
     var _valid0 = _errs3 === errors;
     valid0 = _valid0;
-    if (valid0) {
-      var items0 = true;
-    }
   }
   if (!valid0) {
     const err5 = { instancePath, schemaPath: "#/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
@@ -32000,20 +30671,11 @@ function validate413(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   validate413.errors = vErrors;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate413.evaluated = { dynamicProps: false, dynamicItems: true };
 function validate420(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate420.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs1 = errors;
   let valid0 = true;
   const _errs2 = errors;
@@ -32156,9 +30818,6 @@ function validate420(data, { instancePath = "", parentData, parentDataProperty, 
     }
     var _valid0 = _errs3 === errors;
     valid0 = _valid0;
-    if (valid0) {
-      var items0 = true;
-    }
   }
   if (!valid0) {
     const err9 = { instancePath, schemaPath: "#/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
@@ -32198,20 +30857,11 @@ function validate420(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   validate420.errors = vErrors;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate420.evaluated = { dynamicProps: false, dynamicItems: true };
 function validate412(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate412.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (Object.keys(data).length > 1) {
       const err0 = { instancePath, schemaPath: "#/maxProperties", keyword: "maxProperties", params: { limit: 1 }, message: "must NOT have more than 1 properties" };
@@ -33601,18 +32251,10 @@ function validate412(data, { instancePath = "", parentData, parentDataProperty, 
   validate412.errors = vErrors;
   return errors === 0;
 }
-validate412.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema716 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { revision: { $ref: "#/$defs/RangeNumber" }, creationDate: { $ref: "#/$defs/RangeDate" }, planYear: { $ref: "#/$defs/RangeNumber" }, validFrom: { $ref: "#/$defs/RangeDate" }, validTo: { $ref: "#/$defs/RangeDate" }, birthCost: { $ref: "#/$defs/RangeNumber" }, diabetesCost: { $ref: "#/$defs/RangeNumber" }, fractureCost: { $ref: "#/$defs/RangeNumber" }, deductible: { $ref: "#/$defs/RangeNumber" }, copay: { $ref: "#/$defs/RangeNumber" }, familyDeductible: { $ref: "#/$defs/RangeNumber" }, drugDeductible: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductible: { $ref: "#/$defs/RangeNumber" }, outOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/RangeNumber" }, coinsurance: { $ref: "#/$defs/RangeNumber" } } };
 function validate434(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate434.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (Object.keys(data).length < 1) {
       const err0 = { instancePath, schemaPath: "#/minProperties", keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" };
@@ -33725,17 +32367,9 @@ function validate434(data, { instancePath = "", parentData, parentDataProperty, 
   validate434.errors = vErrors;
   return errors === 0;
 }
-validate434.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate436(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate436.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (Object.keys(data).length < 1) {
       const err0 = { instancePath, schemaPath: "#/minProperties", keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" };
@@ -34248,17 +32882,9 @@ function validate436(data, { instancePath = "", parentData, parentDataProperty, 
   validate436.errors = vErrors;
   return errors === 0;
 }
-validate436.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate433(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate433.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (Object.keys(data).length > 1) {
       const err0 = { instancePath, schemaPath: "#/maxProperties", keyword: "maxProperties", params: { limit: 1 }, message: "must NOT have more than 1 properties" };
@@ -34415,18 +33041,10 @@ function validate433(data, { instancePath = "", parentData, parentDataProperty, 
   validate433.errors = vErrors;
   return errors === 0;
 }
-validate433.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema726 = { type: "string", enum: ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
 function validate456(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate456.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.field === undefined || !func3.call(data, "field")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "field" }, message: "must have required property '" + "field" + "'" };
@@ -34512,18 +33130,10 @@ function validate456(data, { instancePath = "", parentData, parentDataProperty, 
   validate456.errors = vErrors;
   return errors === 0;
 }
-validate456.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema728 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { planId: { $ref: "#/$defs/TermText" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
 function validate458(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate458.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (Object.keys(data).length > 1) {
       const err0 = { instancePath, schemaPath: "#/maxProperties", keyword: "maxProperties", params: { limit: 1 }, message: "must NOT have more than 1 properties" };
@@ -34644,17 +33254,9 @@ function validate458(data, { instancePath = "", parentData, parentDataProperty, 
   validate458.errors = vErrors;
   return errors === 0;
 }
-validate458.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate473(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate473.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.values === undefined || !func3.call(data, "values")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "values" }, message: "must have required property '" + "values" + "'" };
@@ -34725,18 +33327,10 @@ function validate473(data, { instancePath = "", parentData, parentDataProperty, 
   validate473.errors = vErrors;
   return errors === 0;
 }
-validate473.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var wrapper0 = { validate: validate298 };
 function validate477(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate477.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs0 = errors;
   let valid0 = false;
   const _mark0 = errors;
@@ -34744,9 +33338,6 @@ function validate477(data, { instancePath = "", parentData, parentDataProperty, 
   if (!wrapper0.validate(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? wrapper0.validate.errors : append(vErrors, wrapper0.validate.errors);
     errors = vErrors.length;
-  } else {
-    var props0 = wrapper0.validate.evaluated.props;
-    var items0 = wrapper0.validate.evaluated.items;
   }
   var _valid0 = _errs1 === errors;
   valid0 = valid0 || _valid0;
@@ -34788,9 +33379,6 @@ function validate477(data, { instancePath = "", parentData, parentDataProperty, 
     }
     var _valid2 = _errs6 === errors;
     valid1 = _valid2;
-    if (valid1) {
-      var items2 = true;
-    }
   }
   if (!valid1) {
     const err1 = { instancePath, schemaPath: "#/anyOf/1/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
@@ -34821,11 +33409,6 @@ function validate477(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   var _valid1 = _errs2 === errors;
-  if (_valid1) {
-    if (items0 !== true && items2 !== undefined) {
-      items0 = items2 === true ? true : items0 > items2 ? items0 : items2;
-    }
-  }
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
@@ -34861,21 +33444,11 @@ function validate477(data, { instancePath = "", parentData, parentDataProperty, 
     }
   }
   validate477.errors = vErrors;
-  evaluated0.props = props0;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate477.evaluated = { dynamicProps: true, dynamicItems: true };
 function validate476(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate476.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
       if (!(key0 === "must" || key0 === "filter" || key0 === "should" || key0 === "must_not" || key0 === "minimum_should_match" || key0 === "boost")) {
@@ -34987,7 +33560,6 @@ function validate476(data, { instancePath = "", parentData, parentDataProperty, 
   validate476.errors = vErrors;
   return errors === 0;
 }
-validate476.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema734 = { type: "object", additionalProperties: false, required: ["type", "query"], properties: { type: { $ref: "#/$defs/ChildRelation" }, query: { $ref: "#/$defs/SearchQuery" }, score_mode: { type: "string", enum: ["none", "avg", "sum", "max", "min"] }, min_children: { type: "integer", minimum: 1, maximum: 1000 }, max_children: { type: "integer", minimum: 1, maximum: 1000 }, inner_hits: { $ref: "#/$defs/SearchInnerHits" }, boost: { $ref: "#/$defs/Boost" } } };
 var schema735 = { type: "string", enum: ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
 var schema739 = { type: "string", enum: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
@@ -34997,13 +33569,6 @@ var schema742 = { type: "object", additionalProperties: false, required: ["order
 function validate487(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate487.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs0 = errors;
   let valid0 = false;
   const _mark0 = errors;
@@ -35103,9 +33668,6 @@ function validate487(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   var _valid1 = _errs3 === errors;
-  if (_valid1) {
-    var props0 = true;
-  }
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
@@ -35141,20 +33703,11 @@ function validate487(data, { instancePath = "", parentData, parentDataProperty, 
     }
   }
   validate487.errors = vErrors;
-  evaluated0.props = props0;
   return errors === 0;
 }
-validate487.evaluated = { dynamicProps: true, dynamicItems: false };
 function validate486(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate486.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (Object.keys(data).length > 1) {
       const err0 = { instancePath, schemaPath: "#/maxProperties", keyword: "maxProperties", params: { limit: 1 }, message: "must NOT have more than 1 properties" };
@@ -35401,17 +33954,9 @@ function validate486(data, { instancePath = "", parentData, parentDataProperty, 
   validate486.errors = vErrors;
   return errors === 0;
 }
-validate486.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate485(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate485.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs1 = errors;
   let valid0 = true;
   const _errs2 = errors;
@@ -35510,9 +34055,6 @@ function validate485(data, { instancePath = "", parentData, parentDataProperty, 
     }
     var _valid0 = _errs3 === errors;
     valid0 = _valid0;
-    if (valid0) {
-      var items0 = true;
-    }
   }
   if (!valid0) {
     const err4 = { instancePath, schemaPath: "#/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
@@ -35543,21 +34085,12 @@ function validate485(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   validate485.errors = vErrors;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate485.evaluated = { dynamicProps: false, dynamicItems: true };
 var schema743 = { type: "object", additionalProperties: false, required: ["fields"], properties: { fields: { $ref: "#/$defs/HighlightFields" }, pre_tags: { $ref: "#/$defs/HighlightTags" }, post_tags: { $ref: "#/$defs/HighlightTags" }, encoder: { type: "string", enum: ["default", "html"] } } };
 function validate525(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate525.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (Object.keys(data).length < 1) {
       const err0 = { instancePath, schemaPath: "#/minProperties", keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" };
@@ -35767,17 +34300,9 @@ function validate525(data, { instancePath = "", parentData, parentDataProperty, 
   validate525.errors = vErrors;
   return errors === 0;
 }
-validate525.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate524(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate524.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.fields === undefined || !func3.call(data, "fields")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "fields" }, message: "must have required property '" + "fields" + "'" };
@@ -36060,18 +34585,10 @@ function validate524(data, { instancePath = "", parentData, parentDataProperty, 
   validate524.errors = vErrors;
   return errors === 0;
 }
-validate524.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema750 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
 function validate530(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate530.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs1 = errors;
   let valid0 = true;
   const _errs2 = errors;
@@ -36123,9 +34640,6 @@ function validate530(data, { instancePath = "", parentData, parentDataProperty, 
     }
     var _valid0 = _errs3 === errors;
     valid0 = _valid0;
-    if (valid0) {
-      var items0 = true;
-    }
   }
   if (!valid0) {
     const err3 = { instancePath, schemaPath: "#/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
@@ -36156,20 +34670,11 @@ function validate530(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   validate530.errors = vErrors;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate530.evaluated = { dynamicProps: false, dynamicItems: true };
 function validate529(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate529.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
       if (!(key0 === "includes" || key0 === "excludes")) {
@@ -36206,17 +34711,9 @@ function validate529(data, { instancePath = "", parentData, parentDataProperty, 
   validate529.errors = vErrors;
   return errors === 0;
 }
-validate529.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate528(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate528.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs0 = errors;
   let valid0 = false;
   const _mark0 = errors;
@@ -36307,9 +34804,6 @@ function validate528(data, { instancePath = "", parentData, parentDataProperty, 
     }
     var _valid3 = _errs10 === errors;
     valid2 = _valid3;
-    if (valid2) {
-      var items0 = true;
-    }
   }
   if (!valid2) {
     const err6 = { instancePath, schemaPath: "#/anyOf/2/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
@@ -36348,9 +34842,6 @@ function validate528(data, { instancePath = "", parentData, parentDataProperty, 
     errors = vErrors.length;
   }
   var _valid4 = _errs14 === errors;
-  if (_valid4) {
-    var props0 = true;
-  }
   valid0 = valid0 || _valid4;
   const _mark4 = errors;
   if (!valid0) {
@@ -36386,21 +34877,11 @@ function validate528(data, { instancePath = "", parentData, parentDataProperty, 
     }
   }
   validate528.errors = vErrors;
-  evaluated0.props = props0;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate528.evaluated = { dynamicProps: true, dynamicItems: true };
 function validate484(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate484.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
       if (!(key0 === "name" || key0 === "size" || key0 === "sort" || key0 === "highlight" || key0 === "_source")) {
@@ -36515,17 +34996,9 @@ function validate484(data, { instancePath = "", parentData, parentDataProperty, 
   validate484.errors = vErrors;
   return errors === 0;
 }
-validate484.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate483(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate483.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.type === undefined || !func3.call(data, "type")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "type" }, message: "must have required property '" + "type" + "'" };
@@ -36717,18 +35190,10 @@ function validate483(data, { instancePath = "", parentData, parentDataProperty, 
   validate483.errors = vErrors;
   return errors === 0;
 }
-validate483.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema757 = { type: "string", enum: ["plan", "linkedPlanService", "linkedPlanServices"] };
 function validate537(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate537.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.parent_type === undefined || !func3.call(data, "parent_type")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "parent_type" }, message: "must have required property '" + "parent_type" + "'" };
@@ -36846,17 +35311,9 @@ function validate537(data, { instancePath = "", parentData, parentDataProperty, 
   validate537.errors = vErrors;
   return errors === 0;
 }
-validate537.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate540(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate540.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.type === undefined || !func3.call(data, "type")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "type" }, message: "must have required property '" + "type" + "'" };
@@ -36991,17 +35448,9 @@ function validate540(data, { instancePath = "", parentData, parentDataProperty, 
   validate540.errors = vErrors;
   return errors === 0;
 }
-validate540.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate542(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate542.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
       if (!(key0 === "boost")) {
@@ -37057,17 +35506,9 @@ function validate542(data, { instancePath = "", parentData, parentDataProperty, 
   validate542.errors = vErrors;
   return errors === 0;
 }
-validate542.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate298(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate298.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (Object.keys(data).length > 1) {
       const err0 = { instancePath, schemaPath: "#/maxProperties", keyword: "maxProperties", params: { limit: 1 }, message: "must NOT have more than 1 properties" };
@@ -37194,20 +35635,12 @@ function validate298(data, { instancePath = "", parentData, parentDataProperty, 
   validate298.errors = vErrors;
   return errors === 0;
 }
-validate298.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema767 = { type: "object", additionalProperties: false, properties: { terms: { $ref: "#/$defs/TermsAggregation" }, stats: { $ref: "#/$defs/StatsAggregation" }, percentiles: { $ref: "#/$defs/PercentilesAggregation" }, range: { $ref: "#/$defs/RangeAggregation" }, histogram: { $ref: "#/$defs/HistogramAggregation" }, date_histogram: { $ref: "#/$defs/DateHistogramAggregation" }, filter: { $ref: "#/$defs/SearchQuery" }, children: { $ref: "#/$defs/JoinAggregation" }, parent: { $ref: "#/$defs/JoinAggregation" }, aggs: { $ref: "#/$defs/SearchAggregations" } } };
 var schema768 = { type: "object", additionalProperties: false, required: ["field"], properties: { field: { $ref: "#/$defs/GroupField" }, size: { type: "integer", minimum: 1, maximum: 100 }, missing: { anyOf: [{ title: "a text", $ref: "#/$defs/SearchText" }, { title: "a number", type: "number" }, { title: "a boolean", type: "boolean" }] }, order: { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _count: { type: "string", enum: ["desc"] }, _key: { type: "string", enum: ["asc", "desc"] } } } } };
 var schema769 = { type: "string", enum: ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
 function validate548(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate548.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.field === undefined || !func3.call(data, "field")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "field" }, message: "must have required property '" + "field" + "'" };
@@ -37483,18 +35916,10 @@ function validate548(data, { instancePath = "", parentData, parentDataProperty, 
   validate548.errors = vErrors;
   return errors === 0;
 }
-validate548.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema772 = { type: "string", enum: ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
 function validate550(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate550.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.field === undefined || !func3.call(data, "field")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "field" }, message: "must have required property '" + "field" + "'" };
@@ -37549,17 +35974,9 @@ function validate550(data, { instancePath = "", parentData, parentDataProperty, 
   validate550.errors = vErrors;
   return errors === 0;
 }
-validate550.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate552(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate552.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.field === undefined || !func3.call(data, "field")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "field" }, message: "must have required property '" + "field" + "'" };
@@ -37716,17 +36133,9 @@ function validate552(data, { instancePath = "", parentData, parentDataProperty, 
   validate552.errors = vErrors;
   return errors === 0;
 }
-validate552.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate554(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate554.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.field === undefined || !func3.call(data, "field")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "field" }, message: "must have required property '" + "field" + "'" };
@@ -37958,17 +36367,9 @@ function validate554(data, { instancePath = "", parentData, parentDataProperty, 
   validate554.errors = vErrors;
   return errors === 0;
 }
-validate554.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate556(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate556.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.field === undefined || !func3.call(data, "field")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "field" }, message: "must have required property '" + "field" + "'" };
@@ -38161,19 +36562,11 @@ function validate556(data, { instancePath = "", parentData, parentDataProperty, 
   validate556.errors = vErrors;
   return errors === 0;
 }
-validate556.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema780 = { type: "object", additionalProperties: false, required: ["field", "calendar_interval", "hard_bounds"], properties: { field: { $ref: "#/$defs/DateField" }, calendar_interval: { type: "string", enum: ["day", "week", "month", "quarter", "year"] }, min_doc_count: { type: "integer", minimum: 0, maximum: 1e6 }, hard_bounds: { type: "object", additionalProperties: false, required: ["min", "max"], properties: { min: { $ref: "#/$defs/CalendarDate" }, max: { $ref: "#/$defs/CalendarDate" } } } } };
 var schema781 = { type: "string", enum: ["creationDate", "validFrom", "validTo"] };
 function validate558(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate558.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.field === undefined || !func3.call(data, "field")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "field" }, message: "must have required property '" + "field" + "'" };
@@ -38565,17 +36958,9 @@ function validate558(data, { instancePath = "", parentData, parentDataProperty, 
   validate558.errors = vErrors;
   return errors === 0;
 }
-validate558.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate561(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate561.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.type === undefined || !func3.call(data, "type")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "type" }, message: "must have required property '" + "type" + "'" };
@@ -38630,18 +37015,10 @@ function validate561(data, { instancePath = "", parentData, parentDataProperty, 
   validate561.errors = vErrors;
   return errors === 0;
 }
-validate561.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var wrapper4 = { validate: validate546 };
 function validate547(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate547.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
       if (!func3.call(schema767.properties, key0)) {
@@ -38726,17 +37103,9 @@ function validate547(data, { instancePath = "", parentData, parentDataProperty, 
   validate547.errors = vErrors;
   return errors === 0;
 }
-validate547.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate546(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate546.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (Object.keys(data).length > 10) {
       const err0 = { instancePath, schemaPath: "#/maxProperties", keyword: "maxProperties", params: { limit: 10 }, message: "must NOT have more than 10 properties" };
@@ -38815,17 +37184,9 @@ function validate546(data, { instancePath = "", parentData, parentDataProperty, 
   validate546.errors = vErrors;
   return errors === 0;
 }
-validate546.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1172(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1172.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
       if (!func3.call(schema644.properties, key0)) {
@@ -39038,17 +37399,9 @@ function validate1172(data, { instancePath = "", parentData, parentDataProperty,
   validate1172.errors = vErrors;
   return errors === 0;
 }
-validate1172.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1171(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1171.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1172(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1172.errors : append(vErrors, validate1172.errors);
     errors = vErrors.length;
@@ -39056,7 +37409,6 @@ function validate1171(data, { instancePath = "", parentData, parentDataProperty,
   validate1171.errors = vErrors;
   return errors === 0;
 }
-validate1171.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkSearchResult = validate1179;
 var schema1023 = { type: "object", additionalProperties: false, required: ["value", "relation"], properties: { value: { type: "integer", minimum: 0 }, relation: { type: "string", enum: ["eq", "gte"] } } };
 var schema1024 = { type: "object", additionalProperties: false, required: ["objectId", "relation", "planId", "revision", "etag", "score"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, relation: { $ref: "#/$defs/Relation" }, planId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, parentId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, score: { type: ["number", "null"] }, sort: { type: "array", items: { type: ["string", "number", "boolean", "null"] } }, source: { type: "object", additionalProperties: true }, highlight: { type: "object", additionalProperties: { type: "array", items: { type: "string" } } }, innerHits: { type: "object", additionalProperties: { $ref: "#/$defs/SearchInnerResult" } } } };
@@ -39064,13 +37416,6 @@ var wrapper5 = { validate: validate978 };
 function validate979(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate979.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.total === undefined || !func3.call(data, "total")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "total" }, message: "must have required property '" + "total" + "'" };
@@ -39267,17 +37612,9 @@ function validate979(data, { instancePath = "", parentData, parentDataProperty, 
   validate979.errors = vErrors;
   return errors === 0;
 }
-validate979.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate978(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate978.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.objectId === undefined || !func3.call(data, "objectId")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" };
@@ -39698,20 +38035,12 @@ function validate978(data, { instancePath = "", parentData, parentDataProperty, 
   validate978.errors = vErrors;
   return errors === 0;
 }
-validate978.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var schema1035 = { type: "object", additionalProperties: false, properties: { buckets: { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { $ref: "#/$defs/SearchBucket" } } }, otherDocCount: { type: "integer", minimum: 0 }, docCount: { type: "integer", minimum: 0 }, count: { type: "integer", minimum: 0 }, min: { type: ["number", "null"] }, max: { type: ["number", "null"] }, avg: { type: ["number", "null"] }, sum: { type: "number" }, percentiles: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { type: "object", additionalProperties: false, required: ["percent", "value"], properties: { percent: { type: "number", minimum: 0, maximum: 100 }, value: { type: ["number", "null"] } } } } }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
 var schema1036 = { type: "object", additionalProperties: false, required: ["key", "docCount"], properties: { key: { type: ["string", "number", "boolean"] }, from: { type: "number" }, to: { type: "number" }, docCount: { type: "integer", minimum: 0 }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
 var wrapper6 = { validate: validate982 };
 function validate984(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate984.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.key === undefined || !func3.call(data, "key")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "key" }, message: "must have required property '" + "key" + "'" };
@@ -39819,17 +38148,9 @@ function validate984(data, { instancePath = "", parentData, parentDataProperty, 
   validate984.errors = vErrors;
   return errors === 0;
 }
-validate984.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate983(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate983.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
       if (!func3.call(schema1035.properties, key0)) {
@@ -40192,17 +38513,9 @@ function validate983(data, { instancePath = "", parentData, parentDataProperty, 
   validate983.errors = vErrors;
   return errors === 0;
 }
-validate983.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate982(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate982.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
       if (!validate983(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
@@ -40222,17 +38535,9 @@ function validate982(data, { instancePath = "", parentData, parentDataProperty, 
   validate982.errors = vErrors;
   return errors === 0;
 }
-validate982.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1180(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1180.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.tookMs === undefined || !func3.call(data, "tookMs")) {
       const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "tookMs" }, message: "must have required property '" + "tookMs" + "'" };
@@ -40514,17 +38819,9 @@ function validate1180(data, { instancePath = "", parentData, parentDataProperty,
   validate1180.errors = vErrors;
   return errors === 0;
 }
-validate1180.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 function validate1179(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1179.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!validate1180(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
     vErrors = vErrors === null ? validate1180.errors : append(vErrors, validate1180.errors);
     errors = vErrors.length;
@@ -40532,18 +38829,10 @@ function validate1179(data, { instancePath = "", parentData, parentDataProperty,
   validate1179.errors = vErrors;
   return errors === 0;
 }
-validate1179.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkState = validate1184;
 function validate1184(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1184.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (data.length > 2 && func0(data) > 2) {
       const err0 = { instancePath, schemaPath: "components#/$defs/State/maxLength", keyword: "maxLength", params: { limit: 2 }, message: "must NOT have more than 2 characters" };
@@ -40575,19 +38864,11 @@ function validate1184(data, { instancePath = "", parentData, parentDataProperty,
   validate1184.errors = vErrors;
   return errors === 0;
 }
-validate1184.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkSuggestQueryInclude = validate1056;
 var schema1108 = { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["meant"] } } };
 function validate1056(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1056.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   const _errs1 = errors;
   let valid0 = true;
   const _errs2 = errors;
@@ -40639,9 +38920,6 @@ function validate1056(data, { instancePath = "", parentData, parentDataProperty,
     }
     var _valid0 = _errs3 === errors;
     valid0 = _valid0;
-    if (valid0) {
-      var items0 = true;
-    }
   }
   if (!valid0) {
     const err3 = { instancePath, schemaPath: "#/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
@@ -40672,21 +38950,12 @@ function validate1056(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   validate1056.errors = vErrors;
-  evaluated0.items = items0;
   return errors === 0;
 }
-validate1056.evaluated = { dynamicProps: false, dynamicItems: true };
 var checkSuggestQueryLimit = validate1057;
 function validate1057(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1057.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
     const err0 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
     if (vErrors === null) {
@@ -40719,18 +38988,10 @@ function validate1057(data, { instancePath = "", parentData, parentDataProperty,
   validate1057.errors = vErrors;
   return errors === 0;
 }
-validate1057.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkSuggestions = validate1185;
 function validate1185(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1185.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.serviceNames === undefined || !func3.call(data, "serviceNames")) {
       const err0 = { instancePath, schemaPath: "components#/$defs/Suggestions/required", keyword: "required", params: { missingProperty: "serviceNames" }, message: "must have required property '" + "serviceNames" + "'" };
@@ -41109,18 +39370,10 @@ function validate1185(data, { instancePath = "", parentData, parentDataProperty,
   validate1185.errors = vErrors;
   return errors === 0;
 }
-validate1185.evaluated = { props: true, dynamicProps: false, dynamicItems: false };
 var checkWords = validate1186;
 function validate1186(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1186.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data === "string") {
     if (data.length > 256 && func0(data) > 256) {
       const err0 = { instancePath, schemaPath: "components#/$defs/Words/maxLength", keyword: "maxLength", params: { limit: 256 }, message: "must NOT have more than 256 characters" };
@@ -41161,18 +39414,10 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
   validate1186.errors = vErrors;
   return errors === 0;
 }
-validate1186.evaluated = { dynamicProps: false, dynamicItems: false };
 var checkWorkQueue = validate1187;
 function validate1187(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  const evaluated0 = validate1187.evaluated;
-  if (evaluated0.dynamicProps) {
-    evaluated0.props = undefined;
-  }
-  if (evaluated0.dynamicItems) {
-    evaluated0.items = undefined;
-  }
   if (typeof data !== "string") {
     const err0 = { instancePath, schemaPath: "components#/$defs/WorkQueue/type", keyword: "type", params: { type: "string" }, message: "must be string" };
     if (vErrors === null) {
@@ -41194,91 +39439,90 @@ function validate1187(data, { instancePath = "", parentData, parentDataProperty,
   validate1187.errors = vErrors;
   return errors === 0;
 }
-validate1187.evaluated = { dynamicProps: false, dynamicItems: false };
 var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
-var checkAge2 = listFaults(checkAge, patternWords);
-var checkAmount2 = listFaults(checkAmount, patternWords);
-var checkCacheControl2 = listFaults(checkCacheControl, patternWords);
-var checkCacheStatus2 = listFaults(checkCacheStatus, patternWords);
-var checkChanges2 = listFaults(checkChanges, patternWords);
-var checkChangesLimit2 = listFaults(checkChangesLimit, patternWords);
-var checkCounty2 = listFaults(checkCounty, patternWords);
-var checkCreatePlanQueryIsDryRun2 = listFaults(checkCreatePlanQueryIsDryRun, patternWords);
-var checkCreateQuote200CacheControl2 = listFaults(checkCreateQuote200CacheControl, patternWords);
-var checkDay2 = listFaults(checkDay, patternWords);
-var checkDeadLetter2 = listFaults(checkDeadLetter, patternWords);
-var checkDeadLetterId2 = listFaults(checkDeadLetterId, patternWords);
-var checkDeadLetterPage2 = listFaults(checkDeadLetterPage, patternWords);
-var checkDeadLetterSummary2 = listFaults(checkDeadLetterSummary, patternWords);
-var checkDifference2 = listFaults(checkDifference, patternWords);
-var checkEntityTag2 = listFaults(checkEntityTag, patternWords);
-var checkEntityTags2 = listFaults(checkEntityTags, patternWords);
-var checkFindPlacesQueryLimit2 = listFaults(checkFindPlacesQueryLimit, patternWords);
-var checkGetMarketPathPlanYear2 = listFaults(checkGetMarketPathPlanYear, patternWords);
-var checkGetPlanQueryAsOf2 = listFaults(checkGetPlanQueryAsOf, patternWords);
-var checkGroupQuote2 = listFaults(checkGroupQuote, patternWords);
-var checkGroupQuoteRequest2 = listFaults(checkGroupQuoteRequest, patternWords);
-var checkHeaderText2 = listFaults(checkHeaderText, patternWords);
-var checkHealth2 = listFaults(checkHealth, patternWords);
-var checkIdempotencyKey2 = listFaults(checkIdempotencyKey, patternWords);
-var checkIdempotencyReplayed2 = listFaults(checkIdempotencyReplayed, patternWords);
-var checkImportPlansQueryExisting2 = listFaults(checkImportPlansQueryExisting, patternWords);
-var checkIndexing2 = listFaults(checkIndexing, patternWords);
-var checkIndexingState2 = listFaults(checkIndexingState, patternWords);
-var checkJsonPatch2 = listFaults(checkJsonPatch, patternWords);
-var checkLimit2 = listFaults(checkLimit, patternWords);
-var checkListPlansQueryAge2 = listFaults(checkListPlansQueryAge, patternWords);
-var checkListPlansQueryAttribute2 = listFaults(checkListPlansQueryAttribute, patternWords);
-var checkListPlansQueryFacets2 = listFaults(checkListPlansQueryFacets, patternWords);
-var checkListPlansQueryInclude2 = listFaults(checkListPlansQueryInclude, patternWords);
-var checkListPlansQueryMarket2 = listFaults(checkListPlansQueryMarket, patternWords);
-var checkListPlansQueryMetalLevel2 = listFaults(checkListPlansQueryMetalLevel, patternWords);
-var checkListPlansQueryObjectId2 = listFaults(checkListPlansQueryObjectId, patternWords);
-var checkListPlansQueryPlanType2 = listFaults(checkListPlansQueryPlanType, patternWords);
-var checkListPlansQueryPlanYear2 = listFaults(checkListPlansQueryPlanYear, patternWords);
-var checkListPlansQuerySort2 = listFaults(checkListPlansQuerySort, patternWords);
-var checkListPlansQueryState2 = listFaults(checkListPlansQueryState, patternWords);
-var checkListPlansQueryVariant2 = listFaults(checkListPlansQueryVariant, patternWords);
-var checkListPlansQueryZipCode2 = listFaults(checkListPlansQueryZipCode, patternWords);
-var checkListPositionsQueryAge2 = listFaults(checkListPositionsQueryAge, patternWords);
-var checkListPositionsQueryExchange2 = listFaults(checkListPositionsQueryExchange, patternWords);
-var checkListPositionsQueryMarket2 = listFaults(checkListPositionsQueryMarket, patternWords);
-var checkListPositionsQueryQuarter2 = listFaults(checkListPositionsQueryQuarter, patternWords);
-var checkLocation2 = listFaults(checkLocation, patternWords);
-var checkMarketDeclaration2 = listFaults(checkMarketDeclaration, patternWords);
-var checkMarketPositions2 = listFaults(checkMarketPositions, patternWords);
-var checkMergePatch2 = listFaults(checkMergePatch, patternWords);
-var checkMetrics2 = listFaults(checkMetrics, patternWords);
-var checkMonthlyPrice2 = listFaults(checkMonthlyPrice, patternWords);
-var checkNextLink2 = listFaults(checkNextLink, patternWords);
-var checkObjectId2 = listFaults(checkObjectId, patternWords);
-var checkOrg2 = listFaults(checkOrg, patternWords);
-var checkPipeline2 = listFaults(checkPipeline, patternWords);
-var checkPlaces2 = listFaults(checkPlaces, patternWords);
-var checkPlan2 = listFaults(checkPlan, patternWords);
-var checkPlanMerge2 = listFaults(checkPlanMerge, patternWords);
-var checkPlanObject2 = listFaults(checkPlanObject, patternWords);
-var checkPlanPage2 = listFaults(checkPlanPage, patternWords);
-var checkPosition2 = listFaults(checkPosition, patternWords);
-var checkPrefer2 = listFaults(checkPrefer, patternWords);
-var checkProblem2 = listFaults(checkProblem, patternWords);
-var checkQuote2 = listFaults(checkQuote, patternWords);
-var checkQuoteRequest2 = listFaults(checkQuoteRequest, patternWords);
-var checkRebuild2 = listFaults(checkRebuild, patternWords);
-var checkRebuildId2 = listFaults(checkRebuildId, patternWords);
-var checkRedriveCount2 = listFaults(checkRedriveCount, patternWords);
-var checkRetryAfter2 = listFaults(checkRetryAfter, patternWords);
-var checkRevision2 = listFaults(checkRevision, patternWords);
-var checkRevisionNumber2 = listFaults(checkRevisionNumber, patternWords);
-var checkRevisionPage2 = listFaults(checkRevisionPage, patternWords);
-var checkSearchRequest2 = listFaults(checkSearchRequest, patternWords);
-var checkSearchResult2 = listFaults(checkSearchResult, patternWords);
-var checkState2 = listFaults(checkState, patternWords);
-var checkSuggestQueryInclude2 = listFaults(checkSuggestQueryInclude, patternWords);
-var checkSuggestQueryLimit2 = listFaults(checkSuggestQueryLimit, patternWords);
-var checkSuggestions2 = listFaults(checkSuggestions, patternWords);
-var checkWords2 = listFaults(checkWords, patternWords);
-var checkWorkQueue2 = listFaults(checkWorkQueue, patternWords);
+var checkAge2 = /* @__PURE__ */ listFaults(checkAge, patternWords);
+var checkAmount2 = /* @__PURE__ */ listFaults(checkAmount, patternWords);
+var checkCacheControl2 = /* @__PURE__ */ listFaults(checkCacheControl, patternWords);
+var checkCacheStatus2 = /* @__PURE__ */ listFaults(checkCacheStatus, patternWords);
+var checkChanges2 = /* @__PURE__ */ listFaults(checkChanges, patternWords);
+var checkChangesLimit2 = /* @__PURE__ */ listFaults(checkChangesLimit, patternWords);
+var checkCounty2 = /* @__PURE__ */ listFaults(checkCounty, patternWords);
+var checkCreatePlanQueryIsDryRun2 = /* @__PURE__ */ listFaults(checkCreatePlanQueryIsDryRun, patternWords);
+var checkCreateQuote200CacheControl2 = /* @__PURE__ */ listFaults(checkCreateQuote200CacheControl, patternWords);
+var checkDay2 = /* @__PURE__ */ listFaults(checkDay, patternWords);
+var checkDeadLetter2 = /* @__PURE__ */ listFaults(checkDeadLetter, patternWords);
+var checkDeadLetterId2 = /* @__PURE__ */ listFaults(checkDeadLetterId, patternWords);
+var checkDeadLetterPage2 = /* @__PURE__ */ listFaults(checkDeadLetterPage, patternWords);
+var checkDeadLetterSummary2 = /* @__PURE__ */ listFaults(checkDeadLetterSummary, patternWords);
+var checkDifference2 = /* @__PURE__ */ listFaults(checkDifference, patternWords);
+var checkEntityTag2 = /* @__PURE__ */ listFaults(checkEntityTag, patternWords);
+var checkEntityTags2 = /* @__PURE__ */ listFaults(checkEntityTags, patternWords);
+var checkFindPlacesQueryLimit2 = /* @__PURE__ */ listFaults(checkFindPlacesQueryLimit, patternWords);
+var checkGetMarketPathPlanYear2 = /* @__PURE__ */ listFaults(checkGetMarketPathPlanYear, patternWords);
+var checkGetPlanQueryAsOf2 = /* @__PURE__ */ listFaults(checkGetPlanQueryAsOf, patternWords);
+var checkGroupQuote2 = /* @__PURE__ */ listFaults(checkGroupQuote, patternWords);
+var checkGroupQuoteRequest2 = /* @__PURE__ */ listFaults(checkGroupQuoteRequest, patternWords);
+var checkHeaderText2 = /* @__PURE__ */ listFaults(checkHeaderText, patternWords);
+var checkHealth2 = /* @__PURE__ */ listFaults(checkHealth, patternWords);
+var checkIdempotencyKey2 = /* @__PURE__ */ listFaults(checkIdempotencyKey, patternWords);
+var checkIdempotencyReplayed2 = /* @__PURE__ */ listFaults(checkIdempotencyReplayed, patternWords);
+var checkImportPlansQueryExisting2 = /* @__PURE__ */ listFaults(checkImportPlansQueryExisting, patternWords);
+var checkIndexing2 = /* @__PURE__ */ listFaults(checkIndexing, patternWords);
+var checkIndexingState2 = /* @__PURE__ */ listFaults(checkIndexingState, patternWords);
+var checkJsonPatch2 = /* @__PURE__ */ listFaults(checkJsonPatch, patternWords);
+var checkLimit2 = /* @__PURE__ */ listFaults(checkLimit, patternWords);
+var checkListPlansQueryAge2 = /* @__PURE__ */ listFaults(checkListPlansQueryAge, patternWords);
+var checkListPlansQueryAttribute2 = /* @__PURE__ */ listFaults(checkListPlansQueryAttribute, patternWords);
+var checkListPlansQueryFacets2 = /* @__PURE__ */ listFaults(checkListPlansQueryFacets, patternWords);
+var checkListPlansQueryInclude2 = /* @__PURE__ */ listFaults(checkListPlansQueryInclude, patternWords);
+var checkListPlansQueryMarket2 = /* @__PURE__ */ listFaults(checkListPlansQueryMarket, patternWords);
+var checkListPlansQueryMetalLevel2 = /* @__PURE__ */ listFaults(checkListPlansQueryMetalLevel, patternWords);
+var checkListPlansQueryObjectId2 = /* @__PURE__ */ listFaults(checkListPlansQueryObjectId, patternWords);
+var checkListPlansQueryPlanType2 = /* @__PURE__ */ listFaults(checkListPlansQueryPlanType, patternWords);
+var checkListPlansQueryPlanYear2 = /* @__PURE__ */ listFaults(checkListPlansQueryPlanYear, patternWords);
+var checkListPlansQuerySort2 = /* @__PURE__ */ listFaults(checkListPlansQuerySort, patternWords);
+var checkListPlansQueryState2 = /* @__PURE__ */ listFaults(checkListPlansQueryState, patternWords);
+var checkListPlansQueryVariant2 = /* @__PURE__ */ listFaults(checkListPlansQueryVariant, patternWords);
+var checkListPlansQueryZipCode2 = /* @__PURE__ */ listFaults(checkListPlansQueryZipCode, patternWords);
+var checkListPositionsQueryAge2 = /* @__PURE__ */ listFaults(checkListPositionsQueryAge, patternWords);
+var checkListPositionsQueryExchange2 = /* @__PURE__ */ listFaults(checkListPositionsQueryExchange, patternWords);
+var checkListPositionsQueryMarket2 = /* @__PURE__ */ listFaults(checkListPositionsQueryMarket, patternWords);
+var checkListPositionsQueryQuarter2 = /* @__PURE__ */ listFaults(checkListPositionsQueryQuarter, patternWords);
+var checkLocation2 = /* @__PURE__ */ listFaults(checkLocation, patternWords);
+var checkMarketDeclaration2 = /* @__PURE__ */ listFaults(checkMarketDeclaration, patternWords);
+var checkMarketPositions2 = /* @__PURE__ */ listFaults(checkMarketPositions, patternWords);
+var checkMergePatch2 = /* @__PURE__ */ listFaults(checkMergePatch, patternWords);
+var checkMetrics2 = /* @__PURE__ */ listFaults(checkMetrics, patternWords);
+var checkMonthlyPrice2 = /* @__PURE__ */ listFaults(checkMonthlyPrice, patternWords);
+var checkNextLink2 = /* @__PURE__ */ listFaults(checkNextLink, patternWords);
+var checkObjectId2 = /* @__PURE__ */ listFaults(checkObjectId, patternWords);
+var checkOrg2 = /* @__PURE__ */ listFaults(checkOrg, patternWords);
+var checkPipeline2 = /* @__PURE__ */ listFaults(checkPipeline, patternWords);
+var checkPlaces2 = /* @__PURE__ */ listFaults(checkPlaces, patternWords);
+var checkPlan2 = /* @__PURE__ */ listFaults(checkPlan, patternWords);
+var checkPlanMerge2 = /* @__PURE__ */ listFaults(checkPlanMerge, patternWords);
+var checkPlanObject2 = /* @__PURE__ */ listFaults(checkPlanObject, patternWords);
+var checkPlanPage2 = /* @__PURE__ */ listFaults(checkPlanPage, patternWords);
+var checkPosition2 = /* @__PURE__ */ listFaults(checkPosition, patternWords);
+var checkPrefer2 = /* @__PURE__ */ listFaults(checkPrefer, patternWords);
+var checkProblem2 = /* @__PURE__ */ listFaults(checkProblem, patternWords);
+var checkQuote2 = /* @__PURE__ */ listFaults(checkQuote, patternWords);
+var checkQuoteRequest2 = /* @__PURE__ */ listFaults(checkQuoteRequest, patternWords);
+var checkRebuild2 = /* @__PURE__ */ listFaults(checkRebuild, patternWords);
+var checkRebuildId2 = /* @__PURE__ */ listFaults(checkRebuildId, patternWords);
+var checkRedriveCount2 = /* @__PURE__ */ listFaults(checkRedriveCount, patternWords);
+var checkRetryAfter2 = /* @__PURE__ */ listFaults(checkRetryAfter, patternWords);
+var checkRevision2 = /* @__PURE__ */ listFaults(checkRevision, patternWords);
+var checkRevisionNumber2 = /* @__PURE__ */ listFaults(checkRevisionNumber, patternWords);
+var checkRevisionPage2 = /* @__PURE__ */ listFaults(checkRevisionPage, patternWords);
+var checkSearchRequest2 = /* @__PURE__ */ listFaults(checkSearchRequest, patternWords);
+var checkSearchResult2 = /* @__PURE__ */ listFaults(checkSearchResult, patternWords);
+var checkState2 = /* @__PURE__ */ listFaults(checkState, patternWords);
+var checkSuggestQueryInclude2 = /* @__PURE__ */ listFaults(checkSuggestQueryInclude, patternWords);
+var checkSuggestQueryLimit2 = /* @__PURE__ */ listFaults(checkSuggestQueryLimit, patternWords);
+var checkSuggestions2 = /* @__PURE__ */ listFaults(checkSuggestions, patternWords);
+var checkWords2 = /* @__PURE__ */ listFaults(checkWords, patternWords);
+var checkWorkQueue2 = /* @__PURE__ */ listFaults(checkWorkQueue, patternWords);
 export {
   checkAge2 as checkAge,
   checkAmount2 as checkAmount,

@@ -1,11 +1,12 @@
-import { Failure } from '../../lib/failure.ts';
-import { inTurns, nextTurn } from '../../lib/in-turns.ts';
-import { type County, toCounties } from '../../places/counties.ts';
-import { findIchraFault, toFamily } from '../../plan/group-faults.ts';
-import type { Person } from '../../plan/household.ts';
-import { type Home, noteHome, testEmployee, toIchraQuote } from '../../plan/ichra-quote.ts';
-import type { GroupEmployee, GroupQuote, GroupQuoteRequest, Note } from '../../plan/types.ts';
+import { Failure } from '../lib/failure.ts';
+import { type County, toCounties } from '../places/counties.ts';
+import { locate } from '../places/locate.ts';
+import { findIchraFault, toFamily } from '../plan/group-faults.ts';
+import type { Person } from '../plan/household.ts';
+import { type Home, noteHome, testEmployee, toIchraQuote } from '../plan/ichra-quote.ts';
+import type { GroupEmployee, GroupQuote, GroupQuoteRequest, Note } from '../plan/types.ts';
 import type { GroupMarkets } from './group-markets.ts';
+import type { Markets } from './markets.ts';
 
 /** Each may have to be loaded. */
 const maxCounties = 1_000;
@@ -27,18 +28,20 @@ interface Neighbors {
 
 type Results = GroupQuote['employees'][number][];
 
+const nextTurn = (markets: Markets) => markets.inTurns([].values());
+
 /**
  * Finds everyone's county first, so that too many are refused before any is loaded. Then it takes one county at a time:
  * other quotes wait for at most one of its loads, and a census may be larger than the memory for markets.
  */
 export async function quoteIchra(
+  markets: Markets,
   request: GroupQuoteRequest,
-  markets: GroupMarkets,
-  signal: AbortSignal,
+  group: GroupMarkets,
 ): Promise<GroupQuote> {
   const results: Results = request.employees.map(() => ({}));
-  const byAddress = await inTurns(groupByAddress(request.employees, results), signal);
-  const places = await locateAll(byAddress, markets, results, signal);
+  const byAddress = await markets.inTurns(groupByAddress(request.employees, results));
+  const places = await locateAll(byAddress, markets, results);
   if (new Set(places.flatMap(({ counties }) => counties)).size > maxCounties)
     throw new Failure('invalid-body', 'This census is in more than 1,000 counties. Send it in parts.');
 
@@ -54,13 +57,13 @@ export async function quoteIchra(
         ...county,
         isAssumed,
         otherCounties,
-        market: await markets.charge(county, members.length),
+        market: await group.charge(county, members.length),
       });
     for (const note of homes.flatMap(noteHome)) notes.set(note.code, note);
-    await inTurns(testAll(request, members, homes, results), signal);
+    await markets.inTurns(testAll(request, members, homes, results));
   }
-  await nextTurn(signal);
-  return toIchraQuote(markets.planYear, results, [...notes.values()]);
+  await nextTurn(markets);
+  return toIchraQuote(group.planYear, results, [...notes.values()]);
 }
 
 function* groupByAddress(rows: readonly GroupEmployee[], results: Results) {
@@ -81,14 +84,13 @@ function* groupByAddress(rows: readonly GroupEmployee[], results: Results) {
 
 async function locateAll(
   byAddress: readonly (readonly Member[])[],
-  markets: GroupMarkets,
+  markets: Markets,
   results: Results,
-  signal: AbortSignal,
 ): Promise<Neighbors[]> {
   const places: Neighbors[] = [];
   for (const [at, members] of byAddress.entries()) {
-    if (at % addressesPerTurn === 0) await nextTurn(signal);
-    const location = await markets.locate(members[0]?.row ?? {});
+    if (at % addressesPerTurn === 0) await nextTurn(markets);
+    const location = await locate(members[0]?.row ?? {}, markets);
     if (location.kind === 'refused') {
       for (const { index } of members)
         results[index] = { error: { code: 'unknown-place', text: location.detail } };

@@ -1,0 +1,49 @@
+/** All that the operations in this folder read. The API provides it from memory and its engines, a published folder from files. */
+import { Failure } from '../lib/failure.ts';
+import type { County } from '../places/counties.ts';
+import type { Atlas } from '../places/locate.ts';
+import type { Crosswalk } from '../plan/crosswalk.ts';
+import type { ToMarket } from '../plan/declaration.ts';
+import type { Market } from '../plan/market.ts';
+import type { PlanCard, RateCard } from '../plan/rate-card.ts';
+
+/** One organization's plans and declarations. Every method may throw `Failure`. */
+export interface Markets extends Atlas {
+  /** Returns the years for which plans are sold in a county, newest first. */
+  years(county: string): Promise<readonly number[]>;
+  /** Returns the same list until a plan changes, because the rules remember what they derive from it. */
+  cards(county: string, planYear: number): Promise<readonly RateCard[]>;
+  /** Returns the plans that are sold in a state, and those of the state that have no rates. */
+  statePlans(choice: StateChoice): Promise<readonly PlanCard[]>;
+  declaration(state: string, planYear: number): Promise<ToMarket>;
+  /** Returns the successors, in `planYear`, of the plans of the year before. */
+  crosswalk(state: string, planYear: number): Promise<Crosswalk>;
+  /** Runs a long calculation. A server lets other requests run between its steps. */
+  inTurns<Result>(steps: Iterator<void, Result>): Promise<Result>;
+}
+
+export interface StateChoice {
+  readonly state: string;
+  /** The first two digits of the state's counties. */
+  readonly fips: string;
+  readonly planYear: number;
+  /** On the exchange or off it. The other variants have the same premiums, and are four fifths of all. */
+  readonly variant: '00' | '01';
+}
+
+/** Counts each variant. A large county has about 200 plans a year, in up to seven variants. */
+const maxPlans = 3_000;
+
+export async function readMarket(
+  markets: Markets,
+  { county, state }: County,
+  planYear: number,
+): Promise<Market> {
+  const toMarket = await markets.declaration(state, planYear);
+  const cards = await markets.cards(county, planYear);
+  if (cards.length <= maxPlans) return toMarket(county, cards);
+  throw new Failure(
+    'invalid-body',
+    `This county has more than 3,000 plan variants in ${planYear}, which is too many to quote.`,
+  );
+}

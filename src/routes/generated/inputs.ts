@@ -1,0 +1,310 @@
+// Generated from the contract by openapi-elysia. Change the contract instead.
+import * as checks from './validators.js';
+
+export const listPlansInput = {
+  parameters: [
+    { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+    { in: 'query', name: 'planType', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkListPlansQueryPlanType },
+    { in: 'query', name: 'objectId', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryObjectId },
+    { in: 'query', name: 'planYear', required: false, scalar: 'integer', list: true, fallback: undefined, check: checks.checkListPlansQueryPlanYear },
+    { in: 'query', name: 'state', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryState },
+    { in: 'query', name: 'market', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryMarket },
+    { in: 'query', name: 'metalLevel', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryMetalLevel },
+    { in: 'query', name: 'issuer', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryMetalLevel },
+    { in: 'query', name: 'attribute', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryAttribute },
+    { in: 'query', name: 'variant', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkListPlansQueryVariant },
+    { in: 'query', name: 'validOn', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkDay },
+    { in: 'query', name: 'county', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkCounty },
+    { in: 'query', name: 'zipCode', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkListPlansQueryZipCode },
+    { in: 'query', name: 'age', required: false, scalar: 'integer', list: true, fallback: undefined, check: checks.checkListPlansQueryAge },
+    { in: 'query', name: 'tobaccoAge', required: false, scalar: 'integer', list: true, fallback: undefined, check: checks.checkListPlansQueryAge },
+    { in: 'query', name: 'premiumMax', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkMonthlyPrice },
+    { in: 'query', name: 'service', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
+    { in: 'query', name: 'serviceName', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkWords },
+    { in: 'query', name: 'q', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkWords },
+    { in: 'query', name: 'copayMin', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
+    { in: 'query', name: 'copayMax', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
+    { in: 'query', name: 'deductibleMin', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
+    { in: 'query', name: 'deductibleMax', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
+    { in: 'query', name: 'outOfPocketLimitMin', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
+    { in: 'query', name: 'outOfPocketLimitMax', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
+    { in: 'query', name: 'serviceCopayMin', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
+    { in: 'query', name: 'serviceCopayMax', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
+    { in: 'query', name: 'serviceDeductibleMin', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
+    { in: 'query', name: 'serviceDeductibleMax', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkAmount },
+    { in: 'query', name: 'createdFrom', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkDay },
+    { in: 'query', name: 'createdTo', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkDay },
+    { in: 'query', name: 'sort', required: false, scalar: 'string', list: false, fallback: 'objectId', check: checks.checkListPlansQuerySort },
+    { in: 'query', name: 'include', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryInclude },
+    { in: 'query', name: 'facets', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryFacets },
+    { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 20, check: checks.checkLimit },
+    { in: 'query', name: 'cursor', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+  ],
+} as const;
+
+export const createPlanInput = {
+  parameters: [
+    { in: 'header', name: 'idempotency-key', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkIdempotencyKey },
+    { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
+    { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
+    { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
+    { in: 'query', name: 'isDryRun', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
+  ],
+  requestBody: { content: { 'application/json': checks.checkPlan }, bulk: 'POST /v1/imports' },
+} as const;
+
+export const suggestInput = {
+  parameters: [
+    { in: 'query', name: 'prefix', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkWords },
+    { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 10, check: checks.checkSuggestQueryLimit },
+    { in: 'query', name: 'include', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkSuggestQueryInclude },
+  ],
+} as const;
+
+export const createQuoteInput = {
+  parameters: [
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+  ],
+  requestBody: { content: { 'application/json': checks.checkQuoteRequest }, maxBytes: 393216, bulk: 'POST /v1/imports' },
+} as const;
+
+export const createGroupQuoteInput = {
+  parameters: [
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+  ],
+  requestBody: { content: { 'application/json': checks.checkGroupQuoteRequest }, maxBytes: 2097152, bulk: 'POST /v1/imports' },
+} as const;
+
+export const findPlacesInput = {
+  parameters: [
+    { in: 'query', name: 'q', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkWords },
+    { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 10, check: checks.checkFindPlacesQueryLimit },
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+  ],
+} as const;
+
+export const searchPlansInput = {
+  parameters: [
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+  ],
+  requestBody: { content: { 'application/json': checks.checkSearchRequest }, bulk: 'POST /v1/imports' },
+} as const;
+
+export const getPlanInput = {
+  parameters: [
+    { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
+    { in: 'query', name: 'asOf', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkGetPlanQueryAsOf },
+    { in: 'header', name: 'if-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
+    { in: 'header', name: 'if-none-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'header', name: 'cache-control', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
+  ],
+} as const;
+
+export const replacePlanInput = {
+  parameters: [
+    { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
+    { in: 'header', name: 'if-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
+    { in: 'header', name: 'if-none-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
+    { in: 'header', name: 'idempotency-key', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkNextLink },
+    { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
+    { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
+    { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
+  ],
+  requestBody: { content: { 'application/json': checks.checkPlan } },
+} as const;
+
+export const patchPlanInput = {
+  parameters: [
+    { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
+    { in: 'header', name: 'if-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
+    { in: 'header', name: 'if-none-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
+    { in: 'header', name: 'idempotency-key', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkNextLink },
+    { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
+    { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
+    { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
+  ],
+  requestBody: { content: { 'application/json': checks.checkPlanMerge, 'application/merge-patch+json': checks.checkMergePatch, 'application/json-patch+json': checks.checkJsonPatch } },
+} as const;
+
+export const deletePlanInput = {
+  parameters: [
+    { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
+    { in: 'header', name: 'if-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
+    { in: 'header', name: 'if-none-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
+    { in: 'header', name: 'idempotency-key', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkNextLink },
+    { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
+    { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
+    { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
+  ],
+} as const;
+
+export const getIndexingInput = {
+  parameters: [
+    { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
+  ],
+} as const;
+
+export const listRevisionsInput = {
+  parameters: [
+    { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
+    { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 20, check: checks.checkLimit },
+    { in: 'query', name: 'cursor', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+  ],
+} as const;
+
+export const getRevisionInput = {
+  parameters: [
+    { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
+    { in: 'path', name: 'revision', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkRevisionNumber },
+  ],
+} as const;
+
+export const undoRevisionInput = {
+  parameters: [
+    { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
+    { in: 'path', name: 'revision', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkRevisionNumber },
+    { in: 'header', name: 'if-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
+    { in: 'header', name: 'idempotency-key', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkNextLink },
+    { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
+    { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
+    { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
+  ],
+} as const;
+
+export const getDifferenceInput = {
+  parameters: [
+    { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
+    { in: 'query', name: 'from', required: false, scalar: 'integer', list: false, fallback: undefined, check: checks.checkRevisionNumber },
+    { in: 'query', name: 'to', required: false, scalar: 'integer', list: false, fallback: undefined, check: checks.checkRevisionNumber },
+    { in: 'query', name: 'with', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
+  ],
+} as const;
+
+export const getObjectInput = {
+  parameters: [
+    { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
+    { in: 'header', name: 'if-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
+    { in: 'header', name: 'if-none-match', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkEntityTags },
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+  ],
+} as const;
+
+export const getMarketInput = {
+  parameters: [
+    { in: 'path', name: 'state', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkState },
+    { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
+    { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+  ],
+} as const;
+
+export const declareMarketInput = {
+  parameters: [
+    { in: 'path', name: 'state', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkState },
+    { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
+    { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+  ],
+  requestBody: { content: { 'application/json': checks.checkMarketDeclaration } },
+} as const;
+
+export const listPositionsInput = {
+  parameters: [
+    { in: 'path', name: 'state', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkState },
+    { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
+    { in: 'query', name: 'age', required: false, scalar: 'integer', list: false, fallback: 40, check: checks.checkListPositionsQueryAge },
+    { in: 'query', name: 'market', required: false, scalar: 'string', list: false, fallback: 'individual', check: checks.checkListPositionsQueryMarket },
+    { in: 'query', name: 'quarter', required: false, scalar: 'integer', list: false, fallback: undefined, check: checks.checkListPositionsQueryQuarter },
+    { in: 'query', name: 'exchange', required: false, scalar: 'string', list: false, fallback: 'on', check: checks.checkListPositionsQueryExchange },
+    { in: 'query', name: 'metalLevel', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkWords },
+    { in: 'query', name: 'county', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkCounty },
+    { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+  ],
+} as const;
+
+export const changesInput = {
+  parameters: [
+    { in: 'query', name: 'since', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 100, check: checks.checkChangesLimit },
+    { in: 'header', name: 'last-event-id', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+  ],
+} as const;
+
+export const getPipelineInput = {
+  parameters: [],
+} as const;
+
+export const listDeadLettersInput = {
+  parameters: [
+    { in: 'query', name: 'queue', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkWorkQueue },
+    { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 20, check: checks.checkLimit },
+    { in: 'query', name: 'cursor', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+  ],
+} as const;
+
+export const getDeadLetterInput = {
+  parameters: [
+    { in: 'path', name: 'deadLetterId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkDeadLetterId },
+  ],
+} as const;
+
+export const dropDeadLetterInput = {
+  parameters: [
+    { in: 'path', name: 'deadLetterId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkDeadLetterId },
+  ],
+} as const;
+
+export const redriveDeadLetterInput = {
+  parameters: [
+    { in: 'path', name: 'deadLetterId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkDeadLetterId },
+  ],
+} as const;
+
+export const redriveDeadLettersInput = {
+  parameters: [
+    { in: 'query', name: 'queue', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkWorkQueue },
+  ],
+} as const;
+
+export const startRebuildInput = {
+  parameters: [],
+} as const;
+
+export const getRebuildInput = {
+  parameters: [
+    { in: 'path', name: 'rebuildId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkRebuildId },
+  ],
+} as const;
+
+export const importPlansInput = {
+  parameters: [
+    { in: 'query', name: 'existing', required: false, scalar: 'string', list: false, fallback: 'keep', check: checks.checkImportPlansQueryExisting },
+    { in: 'query', name: 'hasToken', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
+    { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
+    { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
+    { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
+  ],
+  requestBody: { content: { 'application/x-ndjson': undefined }, bulk: 'POST /v1/imports' },
+} as const;
+
+export const exportPlansInput = {
+  parameters: [
+    { in: 'query', name: 'hasMarks', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
+    { in: 'query', name: 'hasRevisions', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
+    { in: 'query', name: 'from', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+  ],
+} as const;
+
+export const getLivenessInput = {
+  parameters: [],
+} as const;
+
+export const getReadinessInput = {
+  parameters: [],
+} as const;
+
+export const getMetricsInput = {
+  parameters: [],
+} as const;
