@@ -69,7 +69,7 @@ module.exports = {
       from: {
         path: '^src/',
         pathNot:
-          '^src/(routes/|roles/api\\.ts$|handlers/|explore/|plan-files/|plan/|maintenance/backup/unknown-records\\.ts$)',
+          '^src/(routes/|roles/api\\.ts$|handlers/|explore/|plan-files/|plan/|quoting/|published/|maintenance/backup/unknown-records\\.ts$)',
       },
       to: { path: '^src/routes/' },
     },
@@ -134,12 +134,22 @@ module.exports = {
     },
     never('cli-knows-no-workshop', '^cli/', '^workshop/'),
     never('local-knows-no-cli', '^local/', '^(cli|workshop)/'),
-    // A dry run must refuse exactly the lines that the API refuses, so one file borrows its reader.
+    // A dry run and `publish` must refuse exactly the lines that the API refuses, so one file borrows its reader.
     never('cli-knows-no-handlers', '^cli/(?!import/read-plan-line\\.ts)', '^src/handlers/'),
     never('commands-are-on-top', '^src/(?!commands/|main\\.ts)', '^src/(commands/|main\\.ts)'),
     never('roles-are-below-commands', '^src/(?!commands/|roles/)', '^src/roles/'),
     never('markets-are-below-handlers', '^src/markets/', '^src/(handlers|relay|consumers)/'),
     never('clients-know-no-engine', '^src/(plan-files|explore)/', '^src/(handlers|store|es|markets)/'),
+    never(
+      'quoting-is-pure',
+      '^src/quoting/',
+      '^(?!src/(quoting/|plan/|places/(?!load-)|lib/(failure|group-by)\\.ts$|routes/generated/types\\.ts$))',
+    ),
+    never(
+      'published-knows-no-engine',
+      '^(src/published|packages)/',
+      '^src/(handlers|store|es|markets|plan-files|explore)/',
+    ),
     never('sheets-know-no-layout', '^src/plan-files/sheets/', '^src/plan-files/(cms|table)/'),
     never('plan-files-know-no-page', '^src/plan-files/', '^src/explore/'),
     never(

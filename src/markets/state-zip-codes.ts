@@ -1,3 +1,4 @@
+import { maxZipCodeYears } from '../places/locate.ts';
 import { readZipCodeLists } from '../store/markets.ts';
 import type { Entry, Source } from './entry.ts';
 
@@ -16,7 +17,7 @@ export class StateZipCodes implements Entry {
   }
 
   async load({ store }: Source): Promise<void> {
-    const lists = await readZipCodeLists(store, this.#org, this.#state);
+    const lists = await readZipCodeLists(store, this.#org, this.#state, maxZipCodeYears);
     this.counties = new Map(lists.flat().map(({ zipCode, counties }) => [zipCode, counties]));
     this.bytes = [...this.counties.values()].reduce((sum, { length }) => sum + 120 + 32 * length, 0);
   }

@@ -19,6 +19,9 @@ export interface Address {
   readonly zipCode?: string | undefined;
 }
 
+/** Of a state's declared lists of ZIP codes, those of this many newest years count. It bounds what one quote loads. */
+export const maxZipCodeYears = 3;
+
 /** What is known about ZIP codes. */
 export interface Atlas {
   /** Returns the table of GeoNames, with at least the ZIP codes, or the keys of cities, that begin like this. */

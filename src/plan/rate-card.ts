@@ -110,21 +110,10 @@ function toBenefits(stored: readonly Benefit[]): {
   const benefits: Record<string, BenefitTerms> = Object.create(null);
   const distinct = new Map<string, BenefitTerms>();
   let benefitBytes = 0;
-  for (const {
-    _org,
-    objectId,
-    objectType,
-    code,
-    name,
-    otherTiers,
-    exclusions,
-    notes,
-    text,
-    ...price
-  } of stored) {
+  for (const benefit of stored) {
+    const { code } = benefit;
     if (code === undefined) continue;
-    const isOnlyText = text !== undefined && price.copay === undefined && price.coinsurance === undefined;
-    const terms = isOnlyText ? { ...price, text } : price;
+    const terms = toQuotedTerms(benefit);
     const key = JSON.stringify(terms);
     if (!distinct.has(key)) {
       distinct.set(key, terms);
@@ -136,6 +125,15 @@ function toBenefits(stored: readonly Benefit[]): {
   return { benefits, benefitBytes };
 }
 
+/** Returns what quotes read of a benefit. Its text counts only where it has no amounts. */
+export function toQuotedTerms(
+  benefit: Omit<Benefit, 'objectId'> & { readonly objectId: unknown },
+): BenefitTerms {
+  const { _org, objectId, objectType, code, name, otherTiers, exclusions, notes, text, ...price } = benefit;
+  const isOnlyText = text !== undefined && price.copay === undefined && price.coinsurance === undefined;
+  return isOnlyText ? { ...price, text } : price;
+}
+
 function measureRates({ counties, zipCodes = {}, byAge, tobaccoByAge, byTier }: Rates): number {
   const places = Object.values(zipCodes).reduce((sum, codes) => sum + 4 + codes.length, counties.length);
   const tables = [byAge, tobaccoByAge, byTier].filter((table) => table !== undefined).length;
@@ -143,8 +141,8 @@ function measureRates({ counties, zipCodes = {}, byAge, tobaccoByAge, byTier }: 
 }
 
 /** Returns undefined if the plan is sold nowhere in the county. */
-export function toRateCard(plan: PlanCard, county: string): RateCard | undefined {
-  const rates = plan.rates.filter((each) => each.counties.includes(county) || coversPartOf(each, county));
+export function toRateCard(plan: PlanCard, county: string, all = plan.rates): RateCard | undefined {
+  const rates = all.filter((each) => each.counties.includes(county) || coversPartOf(each, county));
   return rates.length === 0 ? undefined : { plan, rates };
 }
 

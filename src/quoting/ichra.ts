@@ -1,4 +1,5 @@
 import { Failure } from '../lib/failure.ts';
+import { groupBy } from '../lib/group-by.ts';
 import { type County, toCounties } from '../places/counties.ts';
 import { locate } from '../places/locate.ts';
 import { findIchraFault, toFamily } from '../plan/group-faults.ts';
@@ -48,7 +49,7 @@ export async function quoteIchra(
   const notes = new Map<string, Note>();
   const toKey = ({ counties, isAssumed, otherCounties }: Neighbors) =>
     `${counties.map(({ county }) => county)} ${isAssumed} ${otherCounties === undefined}`;
-  for (const [, alike] of [...Map.groupBy(places, toKey)].sort(([a], [b]) => (a < b ? -1 : 1))) {
+  for (const [, alike] of [...groupBy(places, toKey)].sort(([a], [b]) => (a < b ? -1 : 1))) {
     const members = alike.flatMap((each) => each.members);
     const { counties = [], isAssumed = false, otherCounties } = alike[0] ?? {};
     const homes: Home[] = [];

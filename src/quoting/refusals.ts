@@ -18,3 +18,9 @@ export function requirePlace(location: Location): Extract<Location, { kind: 'fou
       : { errors: [{ pointer: '/county', detail }], counties: location.counties };
   throw new Failure('invalid-body', detail, { members });
 }
+
+export const foreignOrg = (): Failure =>
+  new Failure(
+    'foreign-org',
+    'You cannot read the plans of that organization here. Leave out org to use your own.',
+  );

@@ -1,4 +1,5 @@
 import { type JsonMessages, parseJson } from '../json/parse.ts';
+import { HttpProblemError } from './answer.ts';
 import type { Check, Fault } from './generated/validators.js';
 
 /** Why a body is refused: it is not JSON, or its schema rejects it. */
@@ -25,6 +26,23 @@ export function judgeBody(
   const list = hint === undefined ? 'The body is a list.' : `The body is a list. ${hint}`;
   return { detail: isList ? list : 'Fix the problems listed in `errors`.', faults };
 }
+
+/** @param bulk the method and path of the operation that takes several values */
+export const toBulkHint = (bulk: string | undefined): string | undefined =>
+  bulk && `To send more than one, use ${bulk} with one per line (application/x-ndjson).`;
+
+/** @param findFurther returns the faults that no schema can describe */
+export function toRefusalProblem(
+  refusal: Refusal,
+  findFurther = (): readonly Fault[] => [],
+): HttpProblemError {
+  if ('malformed' in refusal) return new HttpProblemError('malformed-body', { detail: refusal.malformed });
+  const errors = [...refusal.faults, ...findFurther()];
+  return new HttpProblemError('invalid-body', { detail: refusal.detail, errors });
+}
+
+export const tooLarge = (maxBytes: number): HttpProblemError =>
+  new HttpProblemError('body-too-large', { detail: `The body exceeds ${maxBytes} bytes.` });
 
 function jsonMessages(hint: string | undefined): JsonMessages {
   return {

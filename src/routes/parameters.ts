@@ -1,5 +1,4 @@
 import { HttpProblemError } from './answer.ts';
-import type { Call } from './call.ts';
 import type { Check, Fault } from './generated/validators.js';
 import { readHeader } from './read-header.ts';
 
@@ -27,10 +26,10 @@ const memberByPlace = { path: 'params', query: 'query', header: 'headers' } as c
  * @throws {HttpProblemError} 400 with all faults
  */
 export function readParameters(
-  call: Call,
+  call: Record<'params' | 'query' | 'headers', Readonly<Record<string, unknown>>>,
   declared: readonly Parameter[],
   path: Readonly<Record<string, string | null>>,
-  { url, headers }: Request,
+  { url, headers }: Pick<Request, 'url' | 'headers'>,
 ): void {
   const read: Record<'params' | 'query' | 'headers', Record<string, unknown>> = {
     params: {},

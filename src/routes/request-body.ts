@@ -2,7 +2,7 @@ import { nextTurn } from '../lib/in-turns.ts';
 import { anonymous, ownerOf, type Reservation } from '../limits/shared-limit.ts';
 import { HttpProblemError } from './answer.ts';
 import type { RequestLimits } from './body-limits.ts';
-import { judgeBody, type Refusal } from './body-verdict.ts';
+import { judgeBody, toBulkHint, tooLarge, toRefusalProblem } from './body-verdict.ts';
 import type { Call } from './call.ts';
 import type { Deadlines } from './deadlines.ts';
 import type { Check, Fault } from './generated/validators.js';
@@ -75,7 +75,7 @@ export async function readRequestBody(
   if (check === undefined) value = request.body ?? new Blob().stream();
   else {
     try {
-      const hint = bulk && `To send more than one, use ${bulk} with one per line (application/x-ndjson).`;
+      const hint = toBulkHint(bulk);
       const bytes = await readBytes(request, maxBytes ?? limits.bodyBytes, limits.bodyDeadlines, reservation);
       const isAnonymous = principal?.isAnonymous === true;
       const parse = (): unknown => JSON.parse(utf8.decode(bytes));
@@ -88,7 +88,8 @@ export async function readRequestBody(
         verdict = refusal ?? { value: parse() };
         await nextTurn();
       } else verdict = judgeBody(bytes, check, hint);
-      if (!('value' in verdict)) throw toProblem(verdict, () => furtherFaults?.(parse(), call.params) ?? []);
+      if (!('value' in verdict))
+        throw toRefusalProblem(verdict, () => furtherFaults?.(parse(), call.params) ?? []);
       value = verdict.value;
     } catch (error) {
       reservation.release();
@@ -97,12 +98,6 @@ export async function readRequestBody(
   }
   call.reservation = reservation;
   call.body = Object.keys(content).length === 1 ? value : { type: mediaType, value };
-}
-
-function toProblem(refusal: Refusal, findFurther: () => readonly Fault[]): HttpProblemError {
-  if ('malformed' in refusal) return malformed(refusal.malformed);
-  const errors = [...refusal.faults, ...findFurther()];
-  return new HttpProblemError('invalid-body', { detail: refusal.detail, errors });
 }
 
 /**
@@ -135,7 +130,7 @@ async function readBytes(
   } catch (error) {
     if (error instanceof HttpProblemError || !request.signal.aborted) throw error;
     // The client is gone. This problem only keeps the disconnect from being logged as an unexpected error.
-    throw malformed('The body is incomplete.');
+    throw toRefusalProblem({ malformed: 'The body is incomplete.' });
   }
 }
 
@@ -178,12 +173,4 @@ function inTime<T>(reading: Promise<T>, deadlines: Deadlines): Promise<T> {
   );
   reading.then(resolve, reject).then(() => deadlines.end(deadline));
   return promise;
-}
-
-function tooLarge(maxBytes: number): HttpProblemError {
-  return new HttpProblemError('body-too-large', { detail: `The body exceeds ${maxBytes} bytes.` });
-}
-
-function malformed(detail: string): HttpProblemError {
-  return new HttpProblemError('malformed-body', { detail });
 }

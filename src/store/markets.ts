@@ -57,18 +57,16 @@ export async function readDeclaration(
   );
 }
 
-/** Bounds what one quote loads. */
-const maxZipCodeYears = '3';
-
 /** Returns a state's lists of ZIP codes in its newest plan years, oldest first. Throws `Failure('unavailable')`. */
 export async function readZipCodeLists(
   store: Store,
   org: string,
   state: string,
+  maxYears: number,
 ): Promise<NonNullable<Declaration['zipCodes']>[]> {
   // The function returns JSON for each year.
   const texts = (await mapRedisErrors(
-    call(store, 'read_zip_codes', org, state, maxZipCodeYears),
+    call(store, 'read_zip_codes', org, state, String(maxYears)),
   )) as string[];
   return texts.map((text) => JSON.parse(text));
 }

@@ -1,5 +1,6 @@
 import type { Principal } from '../../auth/principal.ts';
 import { Failure } from '../../lib/failure.ts';
+import { foreignOrg } from '../../quoting/refusals.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import { readDeclaration, writeDeclaration } from '../../store/markets.ts';
@@ -28,6 +29,6 @@ export function chooseOrg(context: Context, principal: Principal, named: string 
   const org = named ?? caller.org;
   if (org === undefined)
     throw new Failure('malformed-parameter', 'The token names no organization. Add org.');
-  if (!mayRead(caller, org)) throw new Failure('foreign-org', 'The token belongs to another organization.');
+  if (!mayRead(caller, org)) throw foreignOrg();
   return org;
 }

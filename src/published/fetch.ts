@@ -1,0 +1,99 @@
+/** Stands in for the API, so that the page and the commands need no second way to ask. */
+import { groupBy } from '../lib/group-by.ts';
+import { HttpProblemError } from '../routes/answer.ts';
+import type { components } from '../routes/generated/types.ts';
+import { openFolder, type ReadFile } from './folder.ts';
+import type { MarketEntry } from './format.ts';
+import { PublishedMarkets } from './markets.ts';
+import { createGroupQuote, createQuote, findPlaces, listPositions, toProblem } from './operations.ts';
+
+export interface PublishedApi {
+  /** Opens the folder when it is first needed, and again after that has failed. Throws `Failure`. */
+  open(): Promise<PublishedMarkets>;
+  /** Answers a request by the end of its path, whatever its host. Nothing of it leaves this process. */
+  fetch(request: Request): Promise<Response>;
+}
+
+export function createPublishedApi(readFile: ReadFile): PublishedApi {
+  let opening: Promise<PublishedMarkets> | undefined;
+  function open(): Promise<PublishedMarkets> {
+    opening ??= openFolder(readFile).then(
+      (folder) => new PublishedMarkets(folder),
+      (error: unknown) => {
+        opening = undefined;
+        throw error;
+      },
+    );
+    return opening;
+  }
+  async function fetch(request: Request): Promise<Response> {
+    try {
+      return toResponse(await answer(await open(), request), 200, 'application/json');
+    } catch (error) {
+      const problem = toProblem(error);
+      return toResponse(problem, problem.status, 'application/problem+json');
+    }
+  }
+  return { open, fetch };
+}
+
+const toResponse = (body: unknown, status: number, type: string) =>
+  new Response(JSON.stringify(body), { status, headers: { 'content-type': type } });
+
+async function answer(markets: PublishedMarkets, request: Request): Promise<unknown> {
+  const { pathname, search, searchParams } = new URL(request.url);
+  const route = `${request.method} ${pathname.slice(pathname.lastIndexOf('/v1/'))}`;
+  const readBytes = async () => new Uint8Array(await request.arrayBuffer());
+  if (route === 'POST /v1/quotes') return createQuote(markets, await readBytes());
+  if (route === 'POST /v1/group-quotes') return createGroupQuote(markets, await readBytes());
+  if (route === 'GET /v1/places') return findPlaces(markets, search.slice(1));
+  if (route === 'GET /v1/plans') return listPlans(markets, searchParams);
+  const [, state, planYear] = /^GET \/v1\/markets\/([^/]+)\/([^/]+)\/positions$/.exec(route) ?? [];
+  if (state !== undefined && planYear !== undefined)
+    return listPositions(markets, { state, planYear }, search.slice(1));
+  const [, id] = /^GET \/v1\/plans\/([^/]+)$/.exec(route) ?? [];
+  if (id === undefined) throw needsServer();
+  const [plan] = await markets.findPlans([decodeURIComponent(id)]);
+  if (plan === undefined)
+    throw new HttpProblemError('not-found', { detail: 'No plan with this ID is published here.' });
+  return plan;
+}
+
+const needsServer = () =>
+  new HttpProblemError('not-found', {
+    detail: 'Published plans can be quoted and read. Searching and editing need a Planbase server.',
+  });
+
+/** Lists plans by their IDs, or counts them by state and year. Published plans have no revisions. */
+async function listPlans(
+  markets: PublishedMarkets,
+  query: URLSearchParams,
+): Promise<components['schemas']['PlanPage']> {
+  const allowed = query.has('objectId')
+    ? ['objectId', 'include', 'limit']
+    : query.has('facets')
+      ? ['facets', 'state', 'limit']
+      : [];
+  if (allowed.length === 0 || [...query.keys()].some((name) => !allowed.includes(name))) throw needsServer();
+  if (query.has('facets')) {
+    const states = query.getAll('state');
+    const found = markets.folder.contents.markets.filter(
+      ({ state, planCount }) => planCount > 0 && (states.length === 0 || states.includes(state)),
+    );
+    return {
+      items: [],
+      facets: { state: countPlans(found, 'state'), planYear: countPlans(found, 'planYear') },
+    };
+  }
+  const items = (await markets.findPlans(query.getAll('objectId'))).map((plan) => {
+    const { benefits, premiums, linkedPlanServices, ...summary } = plan;
+    return { ...summary, revision: 0, etag: '"0"', plan };
+  });
+  return { items };
+}
+
+function countPlans(markets: readonly MarketEntry[], name: 'state' | 'planYear') {
+  return [...groupBy(markets, (market) => String(market[name]))]
+    .map(([value, group]) => ({ value, count: group.reduce((sum, { planCount }) => sum + planCount, 0) }))
+    .sort((a, b) => b.count - a.count);
+}
