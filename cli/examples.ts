@@ -12,13 +12,7 @@ import { openFiles } from '../src/plan-files/layouts.ts';
 import { describe } from '../src/plan-files/sheets/unreadable.ts';
 import { mergeStated } from '../src/plan-files/stated-plan.ts';
 import plan from '../test/fixtures/plan.json' with { type: 'json' };
-import {
-  exampleCrosswalk,
-  exampleState,
-  exampleYears,
-  listBenchmarkPlans,
-  makeExampleMarket,
-} from './examples/market.ts';
+import { exampleState, exampleYears, listDeclarations, makeExampleMarket } from './examples/market.ts';
 import { fictional, isUnchanged, lacksMark } from './examples/recognize.ts';
 import { sendAll } from './import/send-all.ts';
 import { type Answer, maxLineBytes, Sender } from './import/sender.ts';
@@ -143,11 +137,6 @@ async function readStored(target: Target, { objectId }: Plan) {
 
 const toPlanPath = (objectId: string) => `/v1/plans/${encodeURIComponent(objectId)}`;
 const toMarketPath = (year: number) => `/v1/markets/${exampleState}/${year}`;
-
-function listDeclarations(plans: readonly Plan[], year: number) {
-  const benchmark = ['benchmarkPlans', listBenchmarkPlans(plans, year)] as const;
-  return year === exampleYears[0] ? [benchmark] : [benchmark, ['crosswalk', exampleCrosswalk] as const];
-}
 
 async function readDeclaration(target: Target, year: number): Promise<MarketDeclaration> {
   const { status, text } = await send(target, 'GET', toMarketPath(year), [404]);

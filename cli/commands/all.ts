@@ -14,8 +14,10 @@ const instanceCommands: Commands = {
   env: async () => (await import('./env.ts')).env,
 };
 
-/** Clients of the API. */
+/** Clients of the API, and of published folders. */
 const clientCommands: Commands = {
+  quote: async () => (await import('./quote.ts')).quote,
+  publish: async () => (await import('./publish.ts')).publish,
   token: async () => (await import('./token.ts')).token,
   fetch: async () => (await import('./fetch.ts')).fetchPlans,
   import: async () => (await import('./import.ts')).importPlans,

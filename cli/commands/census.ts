@@ -1,5 +1,4 @@
 import { CliError } from '../../local/cli-error.ts';
-import { chooseInstance } from '../../local/instance.ts';
 import { onInterrupt } from '../../local/interrupt.ts';
 import { defineCommand, UsageError, type Values } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
@@ -17,11 +16,10 @@ import {
 import { type Terms, toGroupRequest } from '../../src/plan-files/census/terms.ts';
 import { readAmount, readDay } from '../../src/plan-files/sheets/cells.ts';
 import { writeWorkbook } from '../../src/plan-files/sheets/write-workbook.ts';
-import type { components } from '../../src/routes/generated/types.ts';
-import { send } from '../import/api.ts';
+import { explainRefusal, fromOption, openQuoter } from '../quote/quoter.ts';
 import { userPath } from '../user-path.ts';
 import { writeWhole } from '../write-whole.ts';
-import { apiOptions, openApi } from './api-options.ts';
+import { apiOptions } from './api-options.ts';
 
 const options = {
   effective: {
@@ -38,10 +36,9 @@ const options = {
   dependents: { value: 'SHARE', text: "Small group: the same for each employee's dependents together." },
   ichra: { value: 'AMOUNT', text: 'Tests an ICHRA with this monthly allowance instead.' },
   org: { value: 'ORG', text: 'Quotes the plans of this organization.' },
+  ...fromOption,
   ...apiOptions,
 } as const;
-
-type Problem = components['schemas']['Problem'];
 
 const maxPrinted = 20;
 
@@ -71,9 +68,9 @@ export const census = defineCommand(
     const read = await readCensus(file, terms.kind, terms.effectiveDate).catch((cause) => {
       throw cause instanceof ExplainedError ? new CliError(cause.message, { cause }) : cause;
     });
-    const api = openApi(values, chooseInstance(env), env);
-    const response = await send(api, 'POST', '/v1/group-quotes', toGroupRequest(read, terms), signal);
-    if (!response.ok) throw new CliError(`The census was not quoted: ${await explain(response)}`);
+    const quoter = await openQuoter(values, env, signal);
+    const response = await quoter.post('/v1/group-quotes', toGroupRequest(read, terms));
+    if (!response.ok) throw new CliError(`The census was not quoted: ${await explainRefusal(response)}`);
     const report = { census: read, terms, quote: (await response.json()) as GroupQuote };
     const workbook = await writeWorkbook(toReportSheets(report));
     await writeWhole(out, signal, async (written) => void (await Bun.write(written, workbook)));
@@ -125,15 +122,6 @@ function readShare(option: string, text = '0') {
   } else if (number === 0 || number > 100 || (number > 1 && /^\$|\.\d\d$/.test(text)))
     return { amount: number };
   throw new UsageError(`${option} takes a percentage such as 75%, or monthly dollars such as 75.00.`);
-}
-
-async function explain(response: Response): Promise<string> {
-  // A proxy may respond with something other than a problem.
-  const problem = (await response.json().catch(() => ({}))) as Partial<Problem>;
-  const { detail = `HTTP ${response.status}.`, errors: [first] = [] } = problem;
-  return first === undefined || first.detail === detail
-    ? detail
-    : `${first.pointer?.slice(1)} ${first.detail}.`;
 }
 
 function shorten(lines: readonly string[]): readonly string[] {

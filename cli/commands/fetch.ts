@@ -8,9 +8,9 @@ import { readClaim } from '../../local/token.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { markExamples, removeExamples } from '../examples.ts';
 import { fetchFiles } from '../fetch/fetch-files.ts';
-import { importFetched, isQuotable } from '../fetch/import-fetched.ts';
+import { isQuotable, readFetched } from '../fetch/import-fetched.ts';
 import { addressOptions, type FileSet, listFileSets } from '../fetch/sources.ts';
-import { waitOption } from '../import/run-import.ts';
+import { runImport, waitOption } from '../import/run-import.ts';
 import { readStates } from '../import/states.ts';
 import { userPath } from '../user-path.ts';
 import { apiOptions, openApi } from './api-options.ts';
@@ -33,6 +33,10 @@ export const fetchPlans = defineCommand(
         value: 'STATE',
         text: 'Import only these states, such as TX or TX,NJ. Default: all states on HealthCare.gov.',
       },
+      publish: {
+        value: 'FOLDER',
+        text: 'Publish the plans to this folder instead of importing them. Needs no server.',
+      },
       'rating-areas': {
         value: 'FILE',
         text: 'The rating area of each county, for a state-based exchange that has several.',
@@ -51,6 +55,7 @@ export const fetchPlans = defineCommand(
       '1 if a required download failed, anything was not imported, or --wait gave up; 130 if interrupted.',
     examples: [
       'fetch 2027 --state TX',
+      'fetch 2027 --state TX --publish site',
       'fetch 2027',
       'fetch 2026 --state NJ',
       'fetch 2026 --state PA --rating-areas areas.csv',
@@ -62,13 +67,29 @@ export const fetchPlans = defineCommand(
     const sets = listFileSets(year, readStates(values.state), values);
     const ratingAreas = readRatingAreas(values['rating-areas'], sets);
     const instance = chooseInstance(env);
+    const { org, url, 'dry-run': dryRun } = values;
+    const folder = join(userPath(values.folder ?? join(instance.cacheFolder, 'public-files')), String(year));
+    const signal = onInterrupt();
+    if (values.publish !== undefined) {
+      const unused = (['dry-run', 'overwrite', 'wait', 'url', 'token'] as const).find((name) => values[name]);
+      if (unused !== undefined) throw new UsageError(`--${unused} does not apply to --publish.`);
+      // These load the validators, which would delay every command.
+      const [{ openSite }, { publishFetched }] = await Promise.all([
+        import('../publish/site.ts'),
+        import('../fetch/publish-fetched.ts'),
+      ]);
+      const site = await openSite(userPath(values.publish), signal);
+      const byHand = { command: ['publish', site.folder], options: org ? ['--org', org] : [] };
+      const fetched = await fetchFiles(sets, { year, folder, ratingAreas, byHand, signal });
+      return await publishFetched(site, fetched, year, org ?? defaultAccount.org, {
+        signal,
+        confirmValues: values['confirm-values'],
+      });
+    }
+
     const api = openApi(values, instance, env);
     // Fails before the downloads if Planbase is not running.
     await api.newToken();
-    const signal = onInterrupt();
-
-    const { org, url, 'dry-run': dryRun } = values;
-    const folder = join(userPath(values.folder ?? join(instance.cacheFolder, 'public-files')), String(year));
     const importOptions = [
       dryRun ? '--dry-run' : '--replace',
       ...(['overwrite', 'remove-missing', 'confirm-values'] as const)
@@ -78,7 +99,8 @@ export const fetchPlans = defineCommand(
       ...(url ? ['--url', url] : []),
       ...(values.token ? ['--token', 'TOKEN'] : []),
     ];
-    const fetched = await fetchFiles(sets, { year, folder, ratingAreas, importOptions, signal });
+    const byHand = { command: ['import'], options: importOptions };
+    const fetched = await fetchFiles(sets, { year, folder, ratingAreas, byHand, signal });
 
     const replacesExamples = !isProduction && !dryRun && (org === undefined || org === defaultAccount.org);
     const openExamples = async () => ({
@@ -101,7 +123,9 @@ export const fetchPlans = defineCommand(
     };
     let code = 0;
     for (const files of fetched) {
-      code = Math.max(code, await importFetched(files, year, options, values.wait ? 'search' : 'quotes'));
+      const read = () =>
+        runImport(files.paths, { ...options, states: files.states }, values.wait ? 'search' : 'quotes');
+      code = Math.max(code, await readFetched(files, year, read));
       if (signal.aborted) return code;
     }
     if (!replacesExamples) return code;

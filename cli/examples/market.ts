@@ -231,3 +231,8 @@ function byAge(rate: number, adultSurcharge = 1): Record<string, number> {
     }),
   );
 }
+
+export function listDeclarations(plans: readonly Plan[], year: number) {
+  const benchmark = ['benchmarkPlans', listBenchmarkPlans(plans, year)] as const;
+  return year === exampleYears[0] ? [benchmark] : [benchmark, ['crosswalk', exampleCrosswalk] as const];
+}

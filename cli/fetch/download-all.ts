@@ -10,6 +10,12 @@ import { checkFile } from './check-file.ts';
 import { download, readKept } from './download.ts';
 import type { FileSet, Source } from './sources.ts';
 
+/** The command that does with downloaded files what this fetch would have done: its words before the files, and after. */
+export interface ByHand {
+  readonly command: readonly string[];
+  readonly options: readonly string[];
+}
+
 interface Failed {
   readonly source: Source;
   readonly reason: string;
@@ -18,13 +24,11 @@ interface Failed {
 /**
  * Brings the files in a folder up to date, and returns the paths of those to import. Throws a CliError if a required
  * one fails, after trying all, so that one message names everything that must be fetched by hand.
- *
- * @param importOptions what an `import` command needs besides these files to do what this fetch would have done
  */
 export async function downloadAll(
   { sources, schedule }: FileSet,
   folder: string,
-  importOptions: readonly string[],
+  { command, options }: ByHand,
   signal: AbortSignal,
 ): Promise<string[]> {
   const paths: string[] = [];
@@ -45,7 +49,7 @@ export async function downloadAll(
   };
   await withLock(join(folder, '.lock'), downloadEach, signal);
   if (failures.length > 0)
-    throw new CliError(describeFailures(failures, schedule, [...paths, ...importOptions]));
+    throw new CliError(describeFailures(failures, schedule, { command, options: [...paths, ...options] }));
   return paths;
 }
 
@@ -87,14 +91,14 @@ function describe({ source: { name, url, option }, reason }: Failed): string {
   return `Could not download ${name}: ${cause}.\n  ${hidePasswords(url)} (to use a different URL: --${option} URL)`;
 }
 
-function describeFailures(failures: readonly Failed[], schedule: string, others: readonly string[]): string {
-  const words = [...failures.map(({ source }) => source.name), ...others];
+function describeFailures(failures: readonly Failed[], schedule: string, byHand: ByHand): string {
+  const words = [...byHand.command, ...failures.map(({ source }) => source.name), ...byHand.options];
   return [
     ...failures.map(describe),
     '',
     `Nothing was imported. ${schedule}`,
     'Run the command again to resume, or download what is missing into the current folder by hand and run:',
-    `  ${program} import ${words.map(quote).join(' ')}`,
+    `  ${program} ${words.map(quote).join(' ')}`,
   ].join('\n');
 }
 

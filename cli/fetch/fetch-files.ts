@@ -1,7 +1,7 @@
 /** Downloads and checks the files of a plan year. Needs no running Planbase. */
 import { join } from 'node:path';
 import { unlessAborted } from '../../local/interrupt.ts';
-import { downloadAll } from './download-all.ts';
+import { type ByHand, downloadAll } from './download-all.ts';
 import { listPlans } from './list-plans.ts';
 import type { FileSet } from './sources.ts';
 
@@ -10,8 +10,7 @@ export interface FetchOptions {
   readonly folder: string;
   /** The path of the user's table of rating areas, for state-based exchanges. */
   readonly ratingAreas: string | undefined;
-  /** The options of an `import` command that stands in for this fetch if a download fails. */
-  readonly importOptions: readonly string[];
+  readonly byHand: ByHand;
   readonly signal: AbortSignal;
 }
 
@@ -26,15 +25,15 @@ export interface Fetched {
 
 /** Throws a CliError if a required file cannot be downloaded, or has no plans for the year or a state. */
 export async function fetchFiles(sets: readonly FileSet[], options: FetchOptions): Promise<Fetched[]> {
-  const { year, folder, ratingAreas, importOptions, signal } = options;
+  const { year, folder, ratingAreas, byHand, signal } = options;
   console.error(`Downloading to ${folder}`);
   const fetched: Fetched[] = [];
   for (const set of sets) {
     const { states, sources, isFederal } = set;
     // Public tables disagree with the landscape file in places.
     const tables = isFederal || ratingAreas === undefined ? [] : [ratingAreas];
-    const byHand = [...tables, ...importOptions, ...(states ? ['--state', [...states].join()] : [])];
-    const paths = await downloadAll(set, folder, byHand, signal);
+    const rest = [...tables, ...byHand.options, ...(states ? ['--state', [...states].join()] : [])];
+    const paths = await downloadAll(set, folder, { ...byHand, options: rest }, signal);
     const plans = await unlessAborted(signal, listPlans(join(folder, sources[0].name), year, set));
     fetched.push({ paths: [...paths, ...tables], states, plans });
   }

@@ -6,24 +6,22 @@ import { MissingRatingAreas } from '../../src/plan-files/cms/single-areas.ts';
 import { toPlanPath } from '../../src/plan-files/revisions.ts';
 import { get } from '../import/api.ts';
 import type { ImportOptions } from '../import/options.ts';
-import { runImport } from '../import/run-import.ts';
 import type { Fetched } from './fetch-files.ts';
 
 const maxSamples = 20;
 
-/** Returns the exit code. */
-export async function importFetched(
-  { paths, states, plans }: Fetched,
+/** Imports or publishes the files with `read`, and returns its exit code. */
+export async function readFetched(
+  { plans }: Fetched,
   year: number,
-  options: ImportOptions,
-  until: 'quotes' | 'search',
+  read: () => Promise<number>,
 ): Promise<number> {
   const total = [...plans.values()].flat().length.toLocaleString('en-US');
   console.error(
     `Reading the ${year} plans for ${[...plans.keys()].sort().join(', ')} (${total} including variants) …`,
   );
   try {
-    return await runImport(paths, { ...options, states }, until);
+    return await read();
   } catch (cause) {
     if (!(cause instanceof MissingRatingAreas)) throw cause;
     throw new CliError(

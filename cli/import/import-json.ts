@@ -2,6 +2,7 @@ import { CliError } from '../../local/cli-error.ts';
 import { unlessAborted } from '../../local/interrupt.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
+import type { Plan } from '../../src/plan/types.ts';
 import {
   type Declaration,
   Declarations,
@@ -54,24 +55,36 @@ async function readMarkets(
   path: string | undefined,
   { api, signal }: ImportOptions,
 ): Promise<{ readonly declarations: readonly Declaration[]; readonly isStored: boolean }> {
+  const stored = new ExportedPlans(api, signal);
+  let isStored = await stored.isReadable();
+  const declarations = await readWholeMarkets(path, signal, async (objectId, plan) => {
+    isStored &&= plan !== undefined && (await stored.find(objectId, plan))?.isSame === true;
+  });
+  return { declarations, isStored };
+}
+
+/** Returns the declarations of `--whole-market`. Throws a CliError if a plan of the file could be missing from them. */
+export async function readWholeMarkets(
+  path: string | undefined,
+  signal: AbortSignal,
+  onLine?: (objectId: string, plan: Plan | undefined) => Promise<void>,
+): Promise<Declaration[]> {
   if (path === undefined) throw new CliError('--whole-market needs a file, not standard input.');
   const { readPlanLine } = await import('./read-plan-line.ts');
   const file = new PlanFile(openSource(path), 0, maxLineBytes);
   const declarations = new Declarations('whole');
-  const stored = new ExportedPlans(api, signal);
-  let isStored = await stored.isReadable();
   const refuse = (reason: string) =>
     new CliError(`Nothing was imported, because the file cannot be a whole market. ${reason}`);
   for await (const { number, bytes } of file.lines()) {
     signal.throwIfAborted();
     const line = readPlanLine(bytes);
     if ('problem' in line) throw refuse(`Line ${number}: ${line.problem}`);
-    isStored &&= line.plan !== undefined && (await stored.find(line.objectId, line.plan))?.isSame === true;
+    await onLine?.(line.objectId, line.plan);
     if (line.plan === undefined) continue;
     declarations.addPlan(line.plan);
     if (findMarket(line.plan) === undefined && countsTowardBenchmark(findKind(line.plan)))
       throw refuse(`Line ${number}: The plan has no state or planYear.`);
   }
   if (file.isCut) throw refuse('It is an incomplete export.');
-  return { declarations: [...declarations.list()], isStored };
+  return [...declarations.list()];
 }

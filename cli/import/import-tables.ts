@@ -10,6 +10,7 @@ import { Declarer } from './declarer.ts';
 import { ExportedPlans } from './exported-plans.ts';
 import { toLines, writeLines } from './lines.ts';
 import type { ImportOptions } from './options.ts';
+import { toStepOptions } from './reading.ts';
 import { Report } from './report.ts';
 import { type ConvertedTable, transfer } from './transfer.ts';
 
@@ -27,11 +28,7 @@ export async function importTables(
   const mayReplace = out === undefined && (options.replace || options.dryRun);
   let total: number | undefined;
   const reading: StepOptions = {
-    org,
-    states,
-    needsPlan: options.planInEveryRow,
-    scope: options.wholeMarket ? 'whole' : options.extract ? 'extract' : 'listed',
-    isConfirmed: options.confirmValues ?? false,
+    ...toStepOptions(org, options),
     stored: out === undefined ? stored : undefined,
     rules: mayReplace ? await readRules(options) : undefined,
     onTotal(plans) {

@@ -2,14 +2,23 @@ import type { Instance } from '../../local/instance.ts';
 import type { Api } from './api.ts';
 import type { SearchProgress } from './search-progress.ts';
 
+/** How to read files. */
+export interface Reading {
+  readonly signal: AbortSignal;
+  readonly states?: ReadonlySet<string> | undefined;
+  readonly confirmValues?: boolean;
+  readonly strict?: boolean;
+  readonly planInEveryRow?: boolean;
+  readonly extract?: boolean;
+  readonly wholeMarket?: boolean;
+}
+
 /** What an import needs besides its files. Most properties are options of the command `import`. */
-export interface ImportOptions {
+export interface ImportOptions extends Reading {
   readonly instance: Instance;
   readonly api: Api;
-  readonly signal: AbortSignal;
   /** Follows the stored plans. Without it, nothing asks how far search is. */
   readonly search?: SearchProgress | undefined;
-  readonly states?: ReadonlySet<string> | undefined;
   readonly org?: string | undefined;
   /** An absolute path. */
   readonly out?: string | undefined;
@@ -17,9 +26,4 @@ export interface ImportOptions {
   readonly replace?: boolean;
   readonly overwrite?: boolean;
   readonly removeMissing?: boolean;
-  readonly confirmValues?: boolean;
-  readonly strict?: boolean;
-  readonly planInEveryRow?: boolean;
-  readonly extract?: boolean;
-  readonly wholeMarket?: boolean;
 }

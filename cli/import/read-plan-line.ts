@@ -1,8 +1,15 @@
-// The command's only import from the server: a dry run must refuse exactly the lines that the API refuses.
+// The command's only import from the server: a dry run and `publish` must refuse exactly the lines that the API refuses.
 import { readLine } from '../../src/handlers/imports/read-line.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { explain } from './failures.ts';
 import { maxLineBytes } from './sender.ts';
+
+/** The default of `BODY_BYTES`. */
+const maxPlanBytes = 1_048_576;
+
+/** Reads a line in place of the API. */
+export const acceptLine = (bytes: Uint8Array | undefined, isStrict: boolean) =>
+  readLine(bytes, maxPlanBytes, isStrict);
 
 /** Reads a line as the API does. A line that deletes a plan has no `plan`. */
 export function readPlanLine(bytes: Uint8Array | undefined) {

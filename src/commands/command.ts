@@ -21,15 +21,19 @@ interface Option {
   /** Placeholder of the value in the help. An option without it is a flag. */
   readonly value?: string;
   readonly default?: string;
+  /** Whether it may be given several times. Its value is then a list. */
+  readonly isRepeated?: true;
   readonly text: string;
 }
 
 export type Options = Readonly<Record<string, Option>>;
 
 export type Values<Named extends Options> = {
-  readonly [Name in keyof Named]: Named[Name] extends { value: string }
-    ? string | (Named[Name] extends { default: string } ? never : undefined)
-    : boolean;
+  readonly [Name in keyof Named]: Named[Name] extends { isRepeated: true }
+    ? readonly string[]
+    : Named[Name] extends { value: string }
+      ? string | (Named[Name] extends { default: string } ? never : undefined)
+      : boolean;
 };
 
 /** What a command accepts. The parser, `--help` and `help --json` are all derived from this. */
@@ -97,7 +101,8 @@ function parse(args: readonly string[], { operands = [], options = {} }: Content
   }
 }
 
-function toParserOption({ value, default: preset }: Option) {
+function toParserOption({ value, default: preset, isRepeated }: Option) {
+  if (isRepeated) return { type: 'string' as const, multiple: true, default: [] as string[] };
   if (value === undefined) return { type: 'boolean', default: false } as const;
   return { type: 'string', ...(preset !== undefined && { default: preset }) } as const;
 }

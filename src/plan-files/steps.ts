@@ -36,6 +36,8 @@ export interface StepOptions extends Pick<ReadOptions, 'org' | 'states' | 'needs
   readonly stored: StoredPlans | undefined;
   /** How to change stored plans; undefined if they stay as they are. */
   readonly rules: Rules | undefined;
+  /** Without stored plans: the states and years that a file of ZIP codes by itself is for. */
+  readonly markets?: readonly Omit<MarketName, 'org'>[];
   /** Learns how many plans there are, if the files list them first. */
   readonly onTotal?: (plans: number) => void;
 }
@@ -122,7 +124,7 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
     };
   }
   if (declarations.lacksYears) {
-    for await (const { state, planYear } of stored?.list?.() ?? [])
+    for await (const { state, planYear } of stored?.list?.() ?? options.markets ?? [])
       if (state !== undefined && planYear !== undefined) declarations.addMarket({ org, state, planYear });
   }
   if (declarations.lacksYears)

@@ -1,0 +1,82 @@
+import { once } from 'node:events';
+import { CliError } from '../../local/cli-error.ts';
+import { chooseInstance } from '../../local/instance.ts';
+import { onInterrupt } from '../../local/interrupt.ts';
+import { defaultAccount } from '../../local/issuer/account.ts';
+import { readClaim } from '../../local/token.ts';
+import { defineCommand, UsageError } from '../../src/commands/command.ts';
+import { toReason } from '../../src/lib/error-reason.ts';
+import { readingOptions, toPaths, toReading } from '../import/reading.ts';
+import { Edition } from '../publish/edition.ts';
+import { addExamples } from '../publish/from-examples.ts';
+import { addFiles } from '../publish/from-files.ts';
+import { addStore } from '../publish/from-store.ts';
+import { runPublish } from '../publish/run-publish.ts';
+import { serveFolder } from '../publish/serve.ts';
+import { openSite } from '../publish/site.ts';
+import { userPath } from '../user-path.ts';
+import { apiOptions, openApi } from './api-options.ts';
+
+export const publish = defineCommand(
+  'publish',
+  'write plans and the plan finder as static files',
+  {
+    usage: '<folder> [file…] [options]',
+    purpose:
+      'Writes a folder that any static host can serve. It has the plan finder, and the data for the quote command and ' +
+      'the planbase-quotes package. With files, it needs no server: it reads what import reads, replaces their states ' +
+      'and years, and keeps the others. Without files, it replaces everything with the current plans of a running ' +
+      'Planbase. An interrupted run leaves the previous site working.',
+    operands: [
+      ['<folder>', 'A new folder, or one that was published before.'],
+      ['[file…]', 'A file with plans, tables that belong together, or - for standard input.'],
+    ],
+    options: {
+      examples: { text: 'Publish the fictional market.' },
+      serve: { text: 'Then show the site on this machine, until you press Ctrl-C.' },
+      org: {
+        value: 'ORG',
+        text: 'Organization of the plans. Default: example.com; without files, from the token.',
+      },
+      ...readingOptions,
+      ...apiOptions,
+    },
+    exitCodes: '1 if anything was not published; 130 if interrupted.',
+    examples: ['publish site --examples --serve', 'publish site puf/*.csv --state TX', 'publish site'],
+  },
+  async ({ values, operands: [name, ...files], env }) => {
+    if (name === undefined) throw new UsageError('Name the folder to write.');
+    if (values.examples && files.length > 0) throw new UsageError('Give files or --examples, not both.');
+    const unused = Object.keys(readingOptions).find(
+      (option) => values[option as keyof typeof readingOptions],
+    );
+    if (files.length === 0 && unused !== undefined)
+      throw new UsageError(`--${unused} applies only to files.`);
+    const signal = onInterrupt();
+    const site = await openSite(userPath(name), signal);
+
+    let code: number;
+    if (files.length > 0 || values.examples) {
+      const edition = new Edition(values.org ?? defaultAccount.org);
+      if (values.examples) addExamples(edition);
+      const options = { ...toReading(values), signal, markets: site.previous?.contents.markets ?? [] };
+      const reading = values.examples ? 0 : await addFiles(edition, toPaths(files), options);
+      code = Math.max(reading, await runPublish(site, edition, 'keep'));
+    } else {
+      const api = openApi(values, chooseInstance(env), env);
+      const token = await api.newToken().catch((cause) => {
+        throw new CliError(`${toReason(cause)} To publish without a server, name files or add --examples.`, {
+          cause,
+        });
+      });
+      const edition = new Edition(values.org ?? readClaim(token, 'org'));
+      await addStore(edition, api, signal);
+      code = await runPublish(site, edition, 'remove');
+    }
+    if (!values.serve || !site.isPublished()) return code;
+    using server = serveFolder(site.folder);
+    console.log(`The plan finder is at ${server.url}. Press Ctrl-C to stop.`);
+    if (!signal.aborted) await once(signal, 'abort');
+    return code;
+  },
+);

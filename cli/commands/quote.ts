@@ -1,0 +1,65 @@
+import { CliError } from '../../local/cli-error.ts';
+import { onInterrupt, unlessAborted } from '../../local/interrupt.ts';
+import { defineCommand, UsageError } from '../../src/commands/command.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
+import type { Quote } from '../../src/plan/types.ts';
+import { describeQuote } from '../quote/print.ts';
+import { explainRefusal, fromOption, openQuoterOrExamples } from '../quote/quoter.ts';
+import { householdOptions, readRequest, toRequest } from '../quote/request.ts';
+import { apiOptions } from './api-options.ts';
+
+export const quote = defineCommand(
+  'quote',
+  'quote plans for a household',
+  {
+    usage: '--zip ZIP --age AGE… [--income AMOUNT] [options]',
+    purpose:
+      "Prints a household's tax credit and the plans that it can buy. The plans are those of --from, or else of the " +
+      'running Planbase, or else the fictional examples. The output says which.',
+    options: {
+      ...householdOptions,
+      request: {
+        value: 'FILE',
+        text: 'Take the body of POST /v1/quotes from this file instead; - is standard input.',
+      },
+      json: { text: "Print the API's answer, or its problem, as JSON." },
+      ...fromOption,
+      org: { value: 'ORG', text: 'Quote the plans of this organization.' },
+      ...apiOptions,
+    },
+    exitCodes: '1 if the request was refused.',
+    examples: [
+      'quote --zip 77004 --age 34 --age 8 --income 38000',
+      'quote --from site --zip 77004 --age 40 --age 42+covered --income 45000',
+      'quote --from https://plans.example.com --request household.json --json',
+    ],
+  },
+  async ({ values, env }) => {
+    const { request: file, json, org } = values;
+    const names = Object.keys(householdOptions) as (keyof typeof householdOptions)[];
+    const other = names.find((name) => values[name]?.length);
+    if (file !== undefined && other !== undefined)
+      throw new UsageError(`Give --request or --${other}, not both.`);
+    const given = file === undefined ? toRequest(values) : await readRequest(file);
+    const signal = onInterrupt();
+    const quoter = await unlessAborted(signal, openQuoterOrExamples(values, env, signal));
+    const response = await unlessAborted(
+      signal,
+      quoter.post('/v1/quotes', org === undefined ? given : { org, ...(given as object) }),
+    );
+    if (json) {
+      console.error(toPrintable(`The plans are ${quoter.origin}.`));
+      // The escapes of `toPrintable` are those of JSON.
+      await Bun.write(Bun.stdout, `${toPrintable(await response.clone().text())}\n`);
+    }
+    if (!response.ok) {
+      const reason = (await explainRefusal(response)).replace(
+        'Send the county',
+        'Add --county with the code of the county',
+      );
+      throw new CliError(`The household was not quoted: ${reason}`);
+    }
+    if (!json) console.log(describeQuote((await response.json()) as Quote, quoter.origin).join('\n'));
+    return 0;
+  },
+);

@@ -1,0 +1,24 @@
+import type { Reading } from '../import/options.ts';
+import { Edition } from '../publish/edition.ts';
+import { addFiles } from '../publish/from-files.ts';
+import { runPublish } from '../publish/run-publish.ts';
+import type { Site } from '../publish/site.ts';
+import type { Fetched } from './fetch-files.ts';
+import { readFetched } from './import-fetched.ts';
+
+/** Publishes all downloads as one update. Returns the exit code. */
+export async function publishFetched(
+  site: Site,
+  fetched: readonly Fetched[],
+  year: number,
+  org: string,
+  reading: Reading,
+): Promise<number> {
+  const edition = new Edition(org);
+  let code = 0;
+  for (const files of fetched) {
+    const options = { ...reading, states: files.states, markets: [] };
+    code = Math.max(code, await readFetched(files, year, () => addFiles(edition, files.paths, options)));
+  }
+  return Math.max(code, await runPublish(site, edition, 'keep'));
+}

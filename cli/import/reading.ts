@@ -1,0 +1,54 @@
+/** What `import` and `publish` share: which files to read, and how. */
+import { existsSync, statSync } from 'node:fs';
+import { CliError } from '../../local/cli-error.ts';
+import type { Options, Values } from '../../src/commands/command.ts';
+import type { StepOptions } from '../../src/plan-files/steps.ts';
+import { userPath } from '../user-path.ts';
+import type { Reading } from './options.ts';
+import { readStates } from './states.ts';
+
+export const readingOptions = {
+  state: { value: 'STATE', text: 'Read only these states from tables, such as TX or TX,OK.' },
+  extract: { text: 'The CMS files are only part of a market: do not base tax credits on them.' },
+  'whole-market': {
+    text: 'The table or JSON file has all plans of its states and years: base tax credits on it.',
+  },
+  'confirm-values': { text: 'Accept values that were flagged as implausible, such as a rate of 0.' },
+  strict: { text: 'Change nothing if a table has an unreadable cell.' },
+  'plan-in-every-row': { text: 'Reject a table that has rows without a plan ID.' },
+} as const satisfies Options;
+
+export function toReading(values: Values<typeof readingOptions>): Omit<Reading, 'signal'> {
+  if (values.extract && values['whole-market'])
+    throw new CliError('Give --extract or --whole-market, not both.');
+  return {
+    states: readStates(values.state),
+    confirmValues: values['confirm-values'],
+    strict: values.strict,
+    planInEveryRow: values['plan-in-every-row'],
+    extract: values.extract,
+    wholeMarket: values['whole-market'],
+  };
+}
+
+export const toStepOptions = (org: string, reading: Reading): Omit<StepOptions, 'stored' | 'rules'> => ({
+  org,
+  states: reading.states,
+  needsPlan: reading.planInEveryRow,
+  scope: reading.wholeMarket ? 'whole' : reading.extract ? 'extract' : 'listed',
+  isConfirmed: reading.confirmValues ?? false,
+});
+
+/** Returns absolute paths; none for standard input. */
+export function toPaths(operands: readonly string[]): string[] {
+  const [file] = operands;
+  if (file === undefined || (file === '-' && operands.length > 1))
+    throw new CliError('Give a file, or - alone for standard input.');
+  const paths = file === '-' ? [] : operands.map(userPath);
+  for (const path of paths) {
+    if (!existsSync(path)) throw new CliError(`File not found: ${path}.`);
+    if (!statSync(path).isFile())
+      throw new CliError(`${path} is not a regular file. Pipe it to standard input and give - instead.`);
+  }
+  return paths;
+}

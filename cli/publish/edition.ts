@@ -1,0 +1,77 @@
+/** What one run of `publish` puts into a folder. */
+import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';
+import type { Folder } from '../../src/published/folder.ts';
+import { type Contents, folderFormat, type Manifest, type MarketEntry } from '../../src/published/format.ts';
+import type { DataFiles } from './data-files.ts';
+import { writeMarket } from './market-files.ts';
+import { writePlaces } from './place-files.ts';
+import { PlanGroups } from './plan-groups.ts';
+
+export type MarketName = Pick<MarketEntry, 'state' | 'planYear'>;
+
+const credits = ['ZIP codes and cities: GeoNames (geonames.org), CC BY 4.0.', 'Counties: US Census Bureau.'];
+
+const toKey = ({ state, planYear }: MarketName): string => `${state} ${planYear}`;
+
+export class Edition {
+  readonly org: string;
+  /** The IDs of the plans that no quote can find, because they have no plan year, or neither a state nor counties. */
+  readonly unplaced: string[] = [];
+  readonly #plans = new PlanGroups();
+  readonly #declared = new Map<string, MarketName & MarketDeclaration>();
+
+  constructor(org: string) {
+    this.org = org;
+  }
+
+  addPlan(plan: Plan): void {
+    if (!this.#plans.add(plan)) this.unplaced.push(plan.objectId);
+  }
+
+  /** Like `PATCH /v1/markets/{state}/{planYear}`. */
+  declare({ state, planYear }: MarketName, body: MarketDeclaration): void {
+    const key = toKey({ state, planYear });
+    this.#declared.set(key, { ...this.#declared.get(key), ...body, state, planYear });
+  }
+
+  get isEmpty(): boolean {
+    return this.#declared.size === 0 && this.listMarkets().length === 0;
+  }
+
+  /** Returns the states and years whose plans this edition replaces. */
+  listMarkets() {
+    return this.#plans.listMarkets();
+  }
+
+  /**
+   * Writes the data files, and returns the manifest that leads to them.
+   *
+   * @param kept markets that stay. Where this edition has plans for one, only its crosswalk and ZIP codes stay
+   * @param previous gives the date if nothing has changed
+   */
+  async write(files: DataFiles, kept: Folder['contents']['markets'], previous?: Manifest): Promise<Manifest> {
+    const entries = new Map(kept.map((entry) => [toKey(entry), entry]));
+    const withPlans = new Map(this.listMarkets().map((name) => [toKey(name), name]));
+    for (const [key, { state, planYear }] of new Map<string, MarketName>([...this.#declared, ...withPlans])) {
+      const { benchmarkPlans, crosswalk, zipCodes } = this.#declared.get(key) ?? {};
+      const before = entries.get(key);
+      const isReplaced = before === undefined || withPlans.has(key);
+      const plans = isReplaced
+        ? await writeMarket(files, this.#plans, { state, planYear }, benchmarkPlans ?? [])
+        : before;
+      const writeList = <List extends readonly unknown[]>(list: List) =>
+        list.length === 0 ? undefined : files.write(list);
+      entries.set(key, {
+        ...plans,
+        crosswalk: crosswalk ? await writeList(crosswalk) : before?.crosswalk,
+        zipCodes: zipCodes ? await writeList(zipCodes) : before?.zipCodes,
+      });
+    }
+    const markets = [...entries.values()].sort(
+      (a, b) => a.state.localeCompare(b.state) || b.planYear - a.planYear,
+    );
+    const contents = await files.write<Contents>({ markets, places: await writePlaces(files, markets) });
+    const date = previous?.contents === contents ? previous.date : new Date().toISOString().slice(0, 10);
+    return { format: folderFormat, date, org: this.org, credits, contents };
+  }
+}

@@ -1,0 +1,158 @@
+/** Reads what `import` reads, and refuses what the API would refuse, without a server. */
+import { setImmediate } from 'node:timers/promises';
+import { CliError } from '../../local/cli-error.ts';
+import { ProgressBar } from '../../src/commands/progress-bar.ts';
+import type { Line } from '../../src/json/lines.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
+import { count, type Declaration, describeDeclaration } from '../../src/plan-files/declarations.ts';
+import { openFiles, type PlanFiles } from '../../src/plan-files/layouts.ts';
+import { readSteps } from '../../src/plan-files/steps.ts';
+import { Failures } from '../import/failures.ts';
+import { readWholeMarkets } from '../import/import-json.ts';
+import type { Reading } from '../import/options.ts';
+import { toText } from '../import/plan-text.ts';
+import { acceptLine } from '../import/read-plan-line.ts';
+import { openSource, PlanFile, warnIfCut } from '../import/read-plans.ts';
+import { toStepOptions } from '../import/reading.ts';
+import { Report } from '../import/report.ts';
+import { type Answer, maxLineBytes } from '../import/sender.ts';
+import { userPath } from '../user-path.ts';
+import type { Edition, MarketName } from './edition.ts';
+
+export interface FileOptions extends Reading {
+  /** The markets that are published already. A file of ZIP codes by itself is for these. */
+  readonly markets: readonly MarketName[];
+}
+
+/**
+ * Adds the files to an edition, and prints what is wrong with them. Returns the exit code.
+ *
+ * @param paths absolute; none for standard input
+ */
+export async function addFiles(
+  edition: Edition,
+  paths: readonly string[],
+  options: FileOptions,
+): Promise<number> {
+  const files = await openFiles(paths.map((path) => Bun.file(path)));
+  const [path] = paths;
+  const failures = new Failures(
+    path === undefined ? userPath('publish.failed.ndjson') : `${path}.failed.ndjson`,
+    0,
+    files !== undefined,
+  );
+  const bar = new ProgressBar();
+  const hashes = new Map<string, number | bigint>();
+  let failed = 0;
+  const intake: Intake = {
+    bar,
+    async addLine(line) {
+      const refusal = addLine(edition, line.bytes, files !== undefined, hashes);
+      if (refusal !== undefined) {
+        failed++;
+        failures.add(line.number, line, refusal);
+      }
+      // Nothing else waits here, so Ctrl-C would not get a turn.
+      await setImmediate();
+      options.signal.throwIfAborted();
+    },
+    declare(declaration) {
+      edition.declare(declaration.market, declaration.body);
+      bar.say(`Declared for ${describeDeclaration(declaration)}.`);
+    },
+  };
+  const reading =
+    files === undefined
+      ? readJson(path, options, intake)
+      : readTables(files, edition.org, path, options, intake);
+  const hasFaults = await reading.finally(() => bar.end());
+  for (const reason of failures.reasons) console.error(toPrintable(reason));
+  if (failed > 0)
+    console.error(`${count(failed, files === undefined ? 'line' : 'plan')} failed. See ${failures.path}.`);
+  return hasFaults || failed > 0 ? 1 : 0;
+}
+
+interface Intake {
+  readonly bar: ProgressBar;
+  addLine(line: Line): Promise<void>;
+  declare(declaration: Declaration): void;
+}
+
+/** Returns whether anything is not as the files say. */
+async function readTables(
+  files: PlanFiles,
+  org: string,
+  path: string | undefined,
+  options: FileOptions,
+  intake: Intake,
+): Promise<boolean> {
+  const { bar } = intake;
+  let total: number | undefined;
+  const onTotal = (plans: number) => {
+    total = plans;
+  };
+  const reading = {
+    ...toStepOptions(org, options),
+    stored: undefined,
+    rules: undefined,
+    markets: options.markets,
+    onTotal,
+  };
+  const report = new Report(`${path}.unreadable.ndjson`, bar, true);
+  const read = () => report.watch(readSteps(files, reading));
+  bar.at({ done: 0, total, text: 'Reading the files …' });
+  try {
+    if (options.strict) {
+      for await (const _ of read()) options.signal.throwIfAborted();
+      if (report.hasCells) return true;
+    }
+    let done = 0;
+    for await (const step of read()) {
+      if (step.kind === 'declaration') intake.declare(step.declaration);
+      if (step.kind !== 'decision' || step.decision.plan === undefined) continue;
+      done++;
+      await intake.addLine({ number: done, end: done, bytes: Buffer.from(toText(step.decision.plan)) });
+      bar.at({ done, total, text: count(done, 'plan') });
+    }
+  } finally {
+    report.end();
+  }
+  return report.hasFaults;
+}
+
+async function readJson(path: string | undefined, options: FileOptions, intake: Intake): Promise<boolean> {
+  if (options.states !== undefined) throw new CliError('--state works only with tables and CMS files.');
+  const declarations = options.wholeMarket ? await readWholeMarkets(path, options.signal) : [];
+  const file = new PlanFile(openSource(path), 0, maxLineBytes);
+  for await (const line of file.lines()) await intake.addLine(line);
+  for (const declaration of declarations) intake.declare(declaration);
+  return warnIfCut(file);
+}
+
+/** Returns why the line is refused, if it is. */
+function addLine(
+  edition: Edition,
+  bytes: Uint8Array | undefined,
+  isStrict: boolean,
+  hashes: Map<string, number | bigint>,
+): Answer | undefined {
+  const read = acceptLine(bytes, isStrict);
+  if ('refused' in read) return { status: read.refused.status, problem: read.refused.body };
+  const { plan: objectId, org, body } = read.document;
+  const refuse = (status: number, detail: string) => ({ status, problem: { detail } });
+  if (body === '')
+    return refuse(
+      422,
+      'The line deletes a plan. To remove one from a folder, publish its state and year without it.',
+    );
+  if (org !== edition.org)
+    return refuse(403, `The plan belongs to ${org}, not to ${edition.org}. To publish its plans, add --org.`);
+  const hash = Bun.hash(body);
+  if (hashes.has(objectId))
+    return hashes.get(objectId) === hash
+      ? undefined
+      : refuse(409, 'An earlier line has the same plan with other values.');
+  hashes.set(objectId, hash);
+  edition.addPlan(JSON.parse(body));
+  return undefined;
+}

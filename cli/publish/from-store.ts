@@ -1,0 +1,23 @@
+import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';
+import { toMarketPath } from '../../src/plan-files/declarations.ts';
+import { type Api, get, readExport } from '../import/api.ts';
+import type { Edition } from './edition.ts';
+
+/** Adds the current plans of the edition's organization, and what it has declared. Throws a CliError. */
+export async function addStore(edition: Edition, api: Api, signal: AbortSignal): Promise<void> {
+  const { org } = edition;
+  for await (const line of readExport(api, signal)) {
+    const plan: Plan = JSON.parse(new TextDecoder().decode(line));
+    // An operator's export has the plans of all organizations.
+    if (plan._org === org) edition.addPlan(plan);
+  }
+  const markets = edition.listMarkets();
+  // A crosswalk or a list of ZIP codes may have been declared for a year that has no plans yet, or no longer.
+  const years = new Set(markets.flatMap(({ planYear }) => [planYear - 1, planYear, planYear + 1]));
+  for (const state of new Set(markets.map((market) => market.state))) {
+    for (const planYear of years) {
+      const response = await get(api, toMarketPath({ org, state, planYear }), signal, [400, 404]);
+      if (response.ok) edition.declare({ state, planYear }, (await response.json()) as MarketDeclaration);
+    }
+  }
+}

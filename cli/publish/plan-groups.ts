@@ -1,0 +1,137 @@
+/** Collects plans for publishing. It keeps them as texts, each distinct one once, so that a whole country fits in memory. */
+import { stateOfCounty } from '../../src/places/counties.ts';
+import { toQuotedTerms } from '../../src/plan/rate-card.ts';
+import { listSoldCounties } from '../../src/plan/stated-rates.ts';
+import type { Plan } from '../../src/plan/types.ts';
+import { type PackedPlans, packBenefit } from '../../src/published/packed-plans.ts';
+
+export interface KeptPlan {
+  readonly objectId: string;
+  readonly planYear: number;
+  /** Those of its counties; without counties, its own. */
+  readonly states: readonly string[];
+  /** Sorted, and separated by spaces. */
+  readonly counties: string;
+  readonly issuer: string;
+  /** As JSON: each benefit, the premiums, and all other properties. */
+  readonly benefits: readonly string[] | undefined;
+  readonly premiums: string | undefined;
+  readonly rest: string;
+}
+
+/** Before packing. Hosts such as Cloudflare Pages take files of up to 25 MiB. */
+const maxGroupLength = 6_000_000;
+
+export class PlanGroups {
+  readonly #texts = new Map<string, string>();
+  readonly #plans = new Map<string, KeptPlan>();
+
+  /** Replaces a plan with the same ID. Returns false for one that no quote can find, because it has no year or state. */
+  add(plan: Plan): boolean {
+    const { benefits, premiums, ...rest } = plan;
+    const { objectId, planYear, state, issuer = '' } = plan;
+    const counties = listSoldCounties(plan).toSorted();
+    const states =
+      counties.length > 0
+        ? [...new Set(counties.flatMap((each) => stateOfCounty(each) ?? []))]
+        : [state ?? []].flat();
+    if (planYear === undefined || states.length === 0) return false;
+    this.#plans.set(objectId, {
+      objectId,
+      planYear,
+      states,
+      counties: this.#share(counties.join(' ')),
+      issuer,
+      benefits: benefits?.map((benefit) => this.#share(JSON.stringify(packBenefit(benefit, objectId)))),
+      premiums: premiums && this.#share(JSON.stringify(premiums)),
+      rest: JSON.stringify(rest),
+    });
+    return true;
+  }
+
+  isSold(objectId: string, planYear: number): boolean {
+    const plan = this.#plans.get(objectId);
+    return plan?.planYear === planYear && plan.counties !== '';
+  }
+
+  listMarkets(): { readonly state: string; readonly planYear: number; readonly hasRates: boolean }[] {
+    const markets = [...this.#plans.values()].flatMap(({ states, planYear, counties }) =>
+      states.map((state) => ({ state, planYear, hasRates: counties !== '' })),
+    );
+    const groups = Map.groupBy(markets, ({ state, planYear }) => `${state} ${planYear}`);
+    return [...groups.values()].flatMap(
+      (group) => group.find(({ hasRates }) => hasRates) ?? group.slice(0, 1),
+    );
+  }
+
+  /** A group has plans of one insurer that are sold in the same counties, so a shopper needs all of it or none. */
+  listGroups(state: string, planYear: number): KeptPlan[][] {
+    const plans = [...this.#plans.values()]
+      .filter((plan) => plan.planYear === planYear && plan.states.includes(state))
+      .sort((a, b) => (a.objectId < b.objectId ? -1 : 1));
+    return [...Map.groupBy(plans, ({ counties, issuer }) => `${counties} ${issuer}`).values()].flatMap(split);
+  }
+
+  #share(text: string): string {
+    const known = this.#texts.get(text);
+    if (known === undefined) this.#texts.set(text, text);
+    return known ?? text;
+  }
+}
+
+function split(plans: readonly KeptPlan[]): KeptPlan[][] {
+  const groups: KeptPlan[][] = [];
+  let length = Number.POSITIVE_INFINITY;
+  for (const plan of plans) {
+    if (length > maxGroupLength) {
+      groups.push([]);
+      length = 0;
+    }
+    groups.at(-1)?.push(plan);
+    length += [plan.rest, plan.premiums ?? '', ...(plan.benefits ?? [])].reduce(
+      (sum, text) => sum + text.length,
+      0,
+    );
+  }
+  return groups;
+}
+
+/** Numbers texts in the order in which they first occur. */
+export class Positions {
+  readonly #positions = new Map<string, number>();
+
+  of(text: string): number {
+    const position = this.#positions.get(text) ?? this.#positions.size;
+    this.#positions.set(text, position);
+    return position;
+  }
+
+  /** Returns the JSON of a list of the texts, which are JSON themselves. */
+  toList(): string {
+    return `[${[...this.#positions.keys()].join(',')}]`;
+  }
+}
+
+export function packPlans(group: readonly KeptPlan[]): PackedPlans {
+  const [benefits, premiums] = [new Positions(), new Positions()];
+  const plans = group.map((plan) => ({
+    ...JSON.parse(plan.rest),
+    benefits: plan.benefits?.map((text) => benefits.of(text)),
+    premiums: plan.premiums && premiums.of(plan.premiums),
+  }));
+  return { benefits: JSON.parse(benefits.toList()), premiums: JSON.parse(premiums.toList()), plans };
+}
+
+/** Leaves out the rates, which each county has for itself, and the texts that no quote reads. */
+export function toTerms({ benefits, plans }: PackedPlans): PackedPlans {
+  const distinct = new Positions();
+  const texts = benefits.map((benefit) =>
+    JSON.stringify({ objectId: '', code: benefit.code, ...toQuotedTerms(benefit) }),
+  );
+  const slim = plans.map(({ premiums, ...plan }) => ({
+    ...plan,
+    linkedPlanServices: [],
+    ...(plan.benefits && { benefits: plan.benefits.map((at) => distinct.of(texts[at] ?? '')) }),
+  }));
+  return { benefits: JSON.parse(distinct.toList()), premiums: [], plans: slim };
+}

@@ -1,0 +1,61 @@
+import { program } from '../../local/program.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
+import { count } from '../../src/plan-files/declarations.ts';
+import type { Folder } from '../../src/published/folder.ts';
+import type { MarketEntry } from '../../src/published/format.ts';
+import type { Edition, MarketName } from './edition.ts';
+import type { Site } from './site.ts';
+
+/** Publishes an edition, and says what the folder has now. Returns the exit code. */
+export async function runPublish(site: Site, edition: Edition, others: 'keep' | 'remove'): Promise<number> {
+  const [unplaced] = edition.unplaced;
+  if (unplaced !== undefined) {
+    const plans = count(edition.unplaced.length, 'plan');
+    console.error(
+      toPrintable(
+        `Left out ${plans} that no quote can find without a planYear and a state or counties, such as ${unplaced}.`,
+      ),
+    );
+  }
+  if (edition.listMarkets().length === 0 && (edition.isEmpty || site.previous === undefined)) {
+    console.error(`There are no plans to publish, so ${site.folder} was not changed.`);
+    return 1;
+  }
+  const findFormer = ({ state, planYear }: MarketName) =>
+    site.previous?.contents.markets.find((each) => each.state === state && each.planYear === planYear);
+  const emptied = edition.listMarkets().find((market) => !market.hasRates && findFormer(market)?.counties);
+  if (emptied !== undefined && others === 'keep') {
+    console.error(
+      `Nothing was published: these files would replace ${emptied.state} ${emptied.planYear} with plans that have no rates. Publish all files of a market together.`,
+    );
+    return 1;
+  }
+  const folder = await site.publish(edition, others);
+  for (const market of folder.contents.markets)
+    if (market.planCount > 0) console.log(await describe(folder, market, findFormer(market)));
+  console.log(`Published to ${site.folder}. Anyone who can open that folder can read these plans.`);
+  console.error(`To try it, add --serve, or run ${program} quote --from with that folder.`);
+  // A store may rightly have plans that are not for quotes.
+  return unplaced !== undefined && others === 'keep' ? 1 : 0;
+}
+
+async function describe(
+  folder: Folder,
+  market: MarketEntry,
+  former: MarketEntry | undefined,
+): Promise<string> {
+  const { state, planYear, planCount, counties, index } = market;
+  const places = count(counties.split(' ').filter(Boolean).length, 'county', 'counties');
+  const isResized = former !== undefined && former.planCount !== planCount;
+  const change =
+    former?.index === index
+      ? ', unchanged'
+      : isResized
+        ? `, replacing ${former.planCount.toLocaleString('en-US')}`
+        : '';
+  const isWhole = (await folder.read(index)).benchmarkPlans.length > 0;
+  const credits = isWhole
+    ? ''
+    : ' Quotes have no tax credit, because these are not declared to be the whole market.';
+  return `${state} ${planYear}: ${count(planCount, 'plan variant')} in ${places}${change}.${credits}`;
+}

@@ -1,0 +1,40 @@
+import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import type { ReadFile } from '../../src/published/folder.ts';
+import { type Manifest, manifestPath } from '../../src/published/format.ts';
+
+/** Where plans are published. */
+export interface Target {
+  readonly read: ReadFile;
+  write(path: string, bytes: Uint8Array<ArrayBuffer>): Promise<void>;
+}
+
+/** The next run overwrites what an interrupted one has left here. */
+const partialName = '.planbase-partial';
+
+/** Takes one write at a time. Nobody finds half of a file, and an identical one keeps its date for tools that upload. */
+export function toFolder(folder: string, signal: AbortSignal): Target {
+  const read = (path: string) => readFile(join(folder, path));
+  return {
+    read,
+    async write(path, bytes) {
+      signal.throwIfAborted();
+      if ((await read(path).catch(() => undefined))?.equals(bytes)) return;
+      const [file, partial] = [join(folder, path), join(folder, partialName)];
+      await mkdir(dirname(file), { recursive: true });
+      await writeFile(partial, bytes);
+      await rename(partial, file);
+    },
+  };
+}
+
+export function toMemory(): Target {
+  const files = new Map<string, Uint8Array<ArrayBuffer>>();
+  return {
+    read: async (path) => files.get(path) ?? Promise.reject(new Error('no such file')),
+    write: async (path, bytes) => void files.set(path, bytes),
+  };
+}
+
+export const writeManifest = (target: Target, manifest: Manifest): Promise<void> =>
+  target.write(manifestPath, Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`));

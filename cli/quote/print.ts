@@ -1,0 +1,91 @@
+/** A quote for a terminal of 100 columns. */
+import { toPrintable } from '../../src/lib/printable.ts';
+import { toDollars, toMoney } from '../../src/plan/cost-sharing.ts';
+import type { Quote, QuoteItem } from '../../src/plan/types.ts';
+
+const width = 100;
+const gap = '  ';
+
+const toCents = (amount: number) => amount.toLocaleString('en-US', { style: 'currency', currency: 'USD' });
+
+/** Variants 02 and 03 have long labels. */
+const toLevel = ({ variant = '', variantLabel, metalLevel = '' }: QuoteItem): string =>
+  variant >= '04' && variantLabel !== undefined ? variantLabel : metalLevel.replace(/^Expanded /, '');
+
+const amounts: Readonly<Record<string, (item: QuoteItem) => string>> = {
+  Premium: (item) => toCents(item.premium),
+  'You pay': (item) => toCents(item.netPremium),
+  Deductible: (item) => toMoney(item.deductible),
+  'Worst case': (item) => toDollars(item.worstCase),
+};
+
+export function describeQuote(quote: Quote, origin: string): string[] {
+  const { planYear, countyName, subsidy, renewal, items, total, leftOutTotal, assumptions, disclaimer } =
+    quote;
+  const shown = items.length === total ? '' : `, of which ${items.length} are shown`;
+  const above = [
+    `${countyName}, ${planYear}: ${total} ${total === 1 ? 'plan' : 'plans'}${shown}.`,
+    `The plans are ${origin}.`,
+    subsidy?.detail,
+    renewal?.detail,
+  ];
+  const below = [
+    items.length > 0 &&
+      'Premiums are monthly, and "You pay" is after the tax credit. The worst case is a year of those payments plus the out-of-pocket maximum.',
+    leftOutTotal > 0 && `Plans left out because they cannot be priced: ${leftOutTotal}. --json names them.`,
+    ...new Set(
+      items.flatMap(({ planName, objectId, notes = [] }) =>
+        notes.map(({ text }) => `${planName ?? objectId}: ${text}`),
+      ),
+    ),
+    ...assumptions.map(({ text }) => text),
+    disclaimer,
+  ];
+  const wrap = (texts: readonly (string | false | undefined)[], indent: string) =>
+    texts.flatMap((text) =>
+      text
+        ? Bun.wrapAnsi(toPrintable(text), width - indent.length, { hard: true })
+            .split('\n')
+            .map((line, at) => (at === 0 ? indent : ' '.repeat(indent.length)) + line)
+        : [],
+    );
+  return [...wrap(above, ''), '', ...(items.length > 0 ? [...toTable(items), ''] : []), ...wrap(below, '- ')];
+}
+
+function toTable(items: readonly QuoteItem[]): string[] {
+  const toColumn = (title: string, read: (item: QuoteItem) => string) => [
+    title,
+    ...items.map((item) => toPrintable(read(item))),
+  ];
+  const measure = (cells: readonly string[]) => Math.max(...cells.map((cell) => Bun.stringWidth(cell)));
+  const fit = (cells: readonly string[], most: number) =>
+    cells.map((cell) => toWidth(cell, Math.min(most, measure(cells))));
+  const others = [
+    fit(toColumn('Level', toLevel), 12),
+    fit(
+      toColumn('Type', (item) => item.planType),
+      5,
+    ),
+    ...Object.entries(amounts).map(([title, read]) => {
+      const cells = toColumn(title, read);
+      return cells.map((cell) => cell.padStart(measure(cells)));
+    }),
+  ];
+  const room = width - others.reduce((sum, cells) => sum + gap.length + measure(cells), 0);
+  const names = fit(
+    toColumn('Plan', (item) => item.planName ?? item.objectId),
+    room,
+  );
+  return names.map((name, row) => [name, ...others.map((cells) => cells[row])].join(gap));
+}
+
+/** Pads a text, or shortens it. Wide characters take two columns. */
+function toWidth(text: string, columns: number): string {
+  const characters = [...text].slice(0, 2 * columns);
+  let shown = text;
+  while (Bun.stringWidth(shown) > columns) {
+    characters.pop();
+    shown = `${characters.join('')}…`;
+  }
+  return shown + ' '.repeat(columns - Bun.stringWidth(shown));
+}

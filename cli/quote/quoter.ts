@@ -1,0 +1,89 @@
+/** Where a command gets its quotes: from a published folder, from an API, or from the fictional examples. */
+import { CliError } from '../../local/cli-error.ts';
+import { chooseInstance, type Environment } from '../../local/instance.ts';
+import { defaultAccount } from '../../local/issuer/account.ts';
+import { isProduction } from '../../local/program.ts';
+import { type Options, UsageError } from '../../src/commands/command.ts';
+import { Failure } from '../../src/lib/failure.ts';
+import { createPublishedApi } from '../../src/published/fetch.ts';
+import type { ReadFile } from '../../src/published/folder.ts';
+import { readFrom } from '../../src/published/read-source.ts';
+import type { components } from '../../src/routes/generated/types.ts';
+import { userPath } from '../user-path.ts';
+
+export const fromOption = {
+  from: { value: 'FOLDER-OR-URL', text: 'Quote the plans of a published folder, without a server.' },
+} as const satisfies Options;
+
+type Source = Readonly<Partial<Record<'from' | 'url' | 'token' | 'org', string | undefined>>>;
+
+export interface Quoter {
+  /** Completes "The plans are …". */
+  readonly origin: string;
+  /** Sends a request that changes nothing. Throws a CliError if nothing responds. */
+  post(path: string, body: unknown): Promise<Response>;
+}
+
+/** Opens the folder of `--from`, or else the API. Throws a CliError if the folder cannot be read. */
+export async function openQuoter(source: Source, env: Environment, signal: AbortSignal): Promise<Quoter> {
+  const { from, url, token } = source;
+  if (from !== undefined) {
+    if ((url ?? token) !== undefined) throw new UsageError('Give --from, or --url and --token, not both.');
+    const location = /^(https?|file):/i.test(from) ? from : userPath(from);
+    if (location === from && !URL.canParse(from)) throw new UsageError('--from is not a valid URL.');
+    return openPublished(readFrom(location), (date) => `from ${location}, as of ${date}`);
+  }
+  // A quote from a folder need not load these.
+  const [{ openApi }, { send }] = await Promise.all([
+    import('../commands/api-options.ts'),
+    import('../import/api.ts'),
+  ]);
+  const api = openApi(source, chooseInstance(env), env);
+  return {
+    origin: `from Planbase at ${api.url}`,
+    post: (path, body) => send(api, 'POST', path, body, signal),
+  };
+}
+
+/** Like `openQuoter`, but falls back to the fictional market if nothing is named and no instance runs. */
+export async function openQuoterOrExamples(
+  source: Source,
+  env: Environment,
+  signal: AbortSignal,
+): Promise<Quoter> {
+  const { from, url, token, org = defaultAccount.org } = source;
+  if ((from ?? url ?? token) !== undefined || isProduction) return openQuoter(source, env, signal);
+  const { tryConnect } = await import('../../local/control.ts');
+  const running = await tryConnect(chooseInstance(env).name);
+  running?.close();
+  if (running !== undefined) return openQuoter(source, env, signal);
+  const { publishExamples } = await import('../publish/from-examples.ts');
+  return openPublished(
+    await publishExamples(org),
+    () => 'fictional examples, because Planbase is not running and there is no --from',
+  );
+}
+
+async function openPublished(readFile: ReadFile, toOrigin: (date: string) => string): Promise<Quoter> {
+  const api = createPublishedApi(readFile);
+  const { folder } = await api.open().catch((cause) => {
+    throw cause instanceof Failure
+      ? new CliError(`The plans are not available. ${cause.detail}`, { cause })
+      : cause;
+  });
+  return {
+    origin: toOrigin(folder.manifest.date),
+    post: (path, body) =>
+      api.fetch(new Request(`published:${path}`, { method: 'POST', body: JSON.stringify(body) })),
+  };
+}
+
+/** Says in one line why a request was refused. */
+export async function explainRefusal(response: Response): Promise<string> {
+  // A proxy may respond with something other than a problem.
+  const problem = (await response.json().catch(() => ({}))) as Partial<components['schemas']['Problem']>;
+  const { detail = `HTTP ${response.status}.`, errors: [first] = [] } = problem;
+  return first === undefined || first.detail === detail
+    ? detail
+    : `${first.pointer?.slice(1) || 'The request'} ${first.detail}.`;
+}

@@ -1,0 +1,83 @@
+/** The request of `quote`, from its options or from a file. */
+import { CliError } from '../../local/cli-error.ts';
+import { type Options, UsageError, type Values } from '../../src/commands/command.ts';
+import { parseJson } from '../../src/json/parse.ts';
+import { toReason } from '../../src/lib/error-reason.ts';
+import type { QuotePerson } from '../../src/plan/types.ts';
+import { readAmount } from '../../src/plan-files/sheets/cells.ts';
+import { userPath } from '../user-path.ts';
+
+const facts: ReadonlyMap<string, Partial<QuotePerson>> = new Map([
+  ['tobacco', { usesTobacco: true }],
+  ['pregnant', { isPregnant: true }],
+  ['covered', { needsCoverage: false }],
+  ['no-credit', { isCreditEligible: false }],
+  ['tribal', { isTribalMember: true }],
+]);
+
+export const householdOptions = {
+  zip: { value: 'ZIP', text: "The household's ZIP code." },
+  county: { value: 'FIPS', text: 'Its county, instead of --zip or with it.' },
+  age: {
+    value: 'AGE',
+    isRepeated: true,
+    text: 'One person; repeat it for each. Add +tobacco, +pregnant, +tribal, +no-credit, or +covered for someone who needs no plan.',
+  },
+  income: {
+    value: 'AMOUNT',
+    text: "The household's income for the year. Without it, premiums are before any tax credit.",
+  },
+  year: { value: 'YEAR', text: 'The plan year. Default: the newest.' },
+  metal: { value: 'LEVEL', isRepeated: true, text: 'Only plans of this metal level, such as Silver.' },
+  limit: { value: 'N', text: 'How many plans to show, lowest premium first. Default: 20.' },
+} as const satisfies Options;
+
+/** The quote itself checks the ranges. */
+export function toRequest(values: Values<typeof householdOptions>): object {
+  const { zip, county, age, income, year, metal, limit } = values;
+  if ((zip ?? county) === undefined) throw new UsageError('Give the place: --zip 77004.');
+  if (age.length === 0) throw new UsageError("Give each person's age: --age 34 --age 8.");
+  const amount = income === undefined ? undefined : readAmount(income);
+  if (income !== undefined && amount === undefined)
+    throw new UsageError('--income takes dollars a year, such as 38000.');
+  return {
+    zipCode: zip,
+    county,
+    people: age.flatMap((text) => text.split(',')).map(toPerson),
+    income: amount,
+    planYear: year === undefined ? undefined : toInteger('--year', year),
+    filter: metal.length === 0 ? undefined : { metalLevel: metal },
+    limit: limit === undefined ? undefined : toInteger('--limit', limit),
+  };
+}
+
+function toPerson(text: string): QuotePerson {
+  const [age = '', ...words] = text.split('+');
+  if (!words.every((word) => facts.has(word)))
+    throw new UsageError(
+      `After an age, --age takes only ${[...facts.keys()].map((word) => `+${word}`).join(', ')}.`,
+    );
+  return Object.assign({ age: toInteger('--age', age) }, ...words.map((word) => facts.get(word)));
+}
+
+function toInteger(option: string, text: string): number {
+  if (!/^\d{1,4}$/.test(text)) throw new UsageError(`${option} takes a whole number.`);
+  return Number(text);
+}
+
+/** @param name a path, or `-` for standard input */
+export async function readRequest(name: string): Promise<unknown> {
+  const bytes = await (name === '-' ? Bun.stdin : Bun.file(userPath(name))).bytes().catch((cause) => {
+    throw new CliError(`The request cannot be read: ${toReason(cause)}`, { cause });
+  });
+  // Windows PowerShell writes UTF-16.
+  const isUtf16 = bytes[0] === 0xff && bytes[1] === 0xfe;
+  const parsed = parseJson(Buffer.from(new TextDecoder(isUtf16 ? 'utf-16' : 'utf-8').decode(bytes)), {
+    notUtf8: 'is not UTF-8',
+    invalid: (fault) =>
+      `is not valid JSON${fault ? `: at line ${fault.line}, column ${fault.column}, ${fault.problem}` : ''}`,
+    ambiguous: ({ line, column, problem }) => `is ambiguous: at line ${line}, column ${column}, ${problem}`,
+  });
+  if ('detail' in parsed) throw new CliError(`The request ${parsed.detail}.`);
+  return parsed.value;
+}
