@@ -1,7 +1,7 @@
 import createClient from 'openapi-fetch';
 import { useEffect, useState } from 'preact/hooks';
 import type { components, paths } from '../routes/generated/types.ts';
-import { forgetToken, readToken } from './session.ts';
+import { forgetToken, isPublished, readToken } from './session.ts';
 
 type Schemas = components['schemas'];
 export type PlanSummary = Schemas['PlanSummary'];
@@ -10,7 +10,15 @@ export type ValueChange = Schemas['ValueChange'];
 /** The folder of the page, because a proxy may serve the API below a path. */
 export const baseUrl = location.origin + location.pathname.replace(/\/explore\/?$/, '');
 
-export const client = createClient<paths>({ baseUrl });
+export const loadPublished = async () => (await import('./published.ts')).publishedApi;
+
+/** Returns the URL of a file that is served next to the page's scripts. */
+export const toAssetUrl = (name: string): string => new URL(name, import.meta.url).href;
+
+export const client = createClient<paths>({
+  baseUrl,
+  ...(isPublished && { fetch: async (request) => (await loadPublished()).fetch(request) }),
+});
 client.use({
   onRequest({ request }) {
     const token = readToken();

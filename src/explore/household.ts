@@ -1,4 +1,4 @@
-import { baseUrl, useLoaded } from './api.ts';
+import { toAssetUrl, useLoaded } from './api.ts';
 import { pick, privateNames } from './location.ts';
 
 /** Released links may have a county without an age. */
@@ -18,9 +18,7 @@ export function useHousehold(query: URLSearchParams): { readonly place: string }
   const code = query.get('county') ?? '';
   const name = useLoaded(async (signal) => {
     if (code === '') return '';
-    const names: Record<string, string> = await (
-      await fetch(`${baseUrl}/explore/counties.json`, { signal })
-    ).json();
+    const names: Record<string, string> = await (await fetch(toAssetUrl('counties.json'), { signal })).json();
     return names[code];
   }, code);
   return { place: name.isOld ? '' : (name.value ?? `county ${code}`) };

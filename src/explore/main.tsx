@@ -2,15 +2,17 @@ import { render } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLoaded } from './api.ts';
 import { Compare } from './compare/compare.tsx';
+import { DataSource } from './data-source.tsx';
 import { Finder } from './finder/finder.tsx';
 import { keepHousehold } from './household.ts';
 import { adoptAddress, focusContent, toHref, useQuery } from './location.ts';
 import { Loaded } from './parts.tsx';
 import { PlanView } from './plan/plan.tsx';
 import { isSearch } from './search/search.ts';
-import { finishSignIn, isPublic, mayHave, readToken, signIn, signOut } from './session.ts';
+import { finishSignIn, isPublic, isPublished, mayHave, readToken, signIn, signOut } from './session.ts';
 
-const toolViews = ['census', 'files', 'follow', 'position'];
+const serverViews = ['files', 'follow'];
+const toolViews = ['census', 'position', ...serverViews];
 
 function App(given: { readonly failure: string | undefined }) {
   const [failure, setFailure] = useState(given.failure);
@@ -19,7 +21,8 @@ function App(given: { readonly failure: string | undefined }) {
   const isSignedIn = readToken() !== null;
   const view = query.get('view');
   const isTool = toolViews.includes(view ?? '');
-  const isAllowed = isSignedIn || (isPublic && !isTool && !isSearch(query));
+  const needsServer = serverViews.includes(view ?? '') || (!isTool && isSearch(query));
+  const isAllowed = isPublished ? !needsServer : isSignedIn || (isPublic && !isTool && !isSearch(query));
   const toCurrent = (isCurrent: boolean) => (isCurrent ? 'page' : undefined);
   return (
     <>
@@ -65,7 +68,17 @@ function App(given: { readonly failure: string | undefined }) {
               </button>
             </>
           )}
-          {!isSignedIn && isAllowed && (
+          {isPublished && (
+            <>
+              <a href="#view=census" aria-current={toCurrent(view === 'census')}>
+                Employers
+              </a>
+              <a href="#view=position" aria-current={toCurrent(view === 'position')}>
+                Market<span class="wide"> position</span>
+              </a>
+            </>
+          )}
+          {!isSignedIn && !isPublished && isAllowed && (
             <button class="chip" type="button" onClick={startSignIn}>
               Sign in
             </button>
@@ -78,7 +91,14 @@ function App(given: { readonly failure: string | undefined }) {
             {failure}
           </p>
         )}
-        {isAllowed ? <View query={query} /> : <SignIn onClick={startSignIn} />}
+        {isAllowed ? (
+          <View query={query} />
+        ) : isPublished ? (
+          <NeedsServer />
+        ) : (
+          <SignIn onClick={startSignIn} />
+        )}
+        {isPublished && <DataSource />}
       </main>
       <footer class="paper">
         Planbase, {new Date().toLocaleDateString([], { dateStyle: 'long' })}. {location.href}
@@ -104,6 +124,18 @@ const loadTools = () =>
 
 function LoadedTool({ query }: { readonly query: URLSearchParams }) {
   return <Loaded of={useLoaded(loadTools, '')}>{({ Tool }) => <Tool query={query} />}</Loaded>;
+}
+
+function NeedsServer() {
+  return (
+    <div class="card empty welcome">
+      <h1>This view is not available here</h1>
+      <p>Searching and editing all plans requires a Planbase server.</p>
+      <a class="button go" href="#view=">
+        Find plans
+      </a>
+    </div>
+  );
 }
 
 function SignIn({ onClick }: { readonly onClick: () => void }) {

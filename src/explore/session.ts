@@ -28,7 +28,10 @@ const randomText = () => toBase64Url(crypto.getRandomValues(new Uint8Array(32)))
 /** Whether the operator lets anybody read plans. */
 export const isPublic = document.body.dataset['publicOrg'] !== undefined;
 
-export const readToken = (): string | null => sessionStorage.getItem('token');
+/** Whether the page is in a folder of static files, where nobody signs in. */
+export const isPublished = document.body.dataset['published'] !== undefined;
+
+export const readToken = (): string | null => (isPublished ? null : sessionStorage.getItem('token'));
 
 /** Whether the token may have a scope: that of some issuers does not say. */
 export function mayHave(name: string): boolean {

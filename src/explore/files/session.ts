@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { baseUrl } from '../api.ts';
+import { baseUrl, toAssetUrl } from '../api.ts';
 import { readToken } from '../session.ts';
 import type { Checked, Downloaded, Request, Response, Tasks } from './worker.ts';
 import type { Saved } from './writes.ts';
@@ -51,7 +51,7 @@ addEventListener('beforeunload', (event) => {
   if (isSaving()) event.preventDefault();
 });
 
-const startWorker = () => new Worker(`${baseUrl}/explore/files.js`, { type: 'module' });
+const startWorker = () => new Worker(toAssetUrl('files.js'), { type: 'module' });
 const notLoaded = 'The file tools could not be loaded. Reload the page.';
 
 const toRequest = <Name extends keyof Tasks>(name: Name, given: Parameters<Tasks[Name]>[0]) =>

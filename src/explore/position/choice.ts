@@ -1,6 +1,6 @@
 /** What an analyst has chosen, from the address, and the request for it. */
 import { states } from '../../plan/states.ts';
-import { baseUrl, client, listPlans, take } from '../api.ts';
+import { client, listPlans, take, toAssetUrl } from '../api.ts';
 import { readAges } from '../household.ts';
 import { type Sort, sorts } from './rows.ts';
 
@@ -37,7 +37,7 @@ export const readSort = (query: URLSearchParams): Sort =>
 export async function loadOptions(chosenState: string | null, signal: AbortSignal) {
   const [{ facets }, allCounties] = await Promise.all([
     listPlans({ facets: ['state', 'planYear'], limit: 1 }, signal),
-    fetch(`${baseUrl}/explore/counties.json`, { signal }).then(
+    fetch(toAssetUrl('counties.json'), { signal }).then(
       (response): Promise<Record<string, string>> => response.json(),
     ),
   ]);
@@ -45,7 +45,7 @@ export async function loadOptions(chosenState: string | null, signal: AbortSigna
   const state = chosenState ?? stored[0] ?? Object.keys(states)[0] ?? '';
   const inState = await listPlans({ state: [state], facets: ['planYear'], limit: 1 }, signal);
   // Plans need not name their state.
-  const years = (inState.items.length > 0 ? inState.facets : facets)?.planYear ?? [];
+  const years = (inState.facets?.planYear?.length ? inState.facets : facets)?.planYear ?? [];
   const counties = Object.entries(allCounties).filter(([, name]) => name.endsWith(`, ${state}`));
   return {
     state,
