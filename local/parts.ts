@@ -91,7 +91,6 @@ function rolePart(
       // On one machine, replicas protect against little, and indexing takes the CPU from an import.
       ...(!endpoints.external.has('elasticsearch') && {
         DROP_REPLICAS_AT: process.env['DROP_REPLICAS_AT'] ?? '1000',
-        BURST_BYTES_PER_S: process.env['BURST_BYTES_PER_S'] ?? '2000000',
       }),
       LOG_LEVEL: process.env['LOG_LEVEL'] ?? 'info',
       NODE_ENV: process.env['NODE_ENV'] ?? 'production',

@@ -132,7 +132,7 @@ export const indexSettings = {
     'BURST_BYTES_PER_S',
     integer(0, 1_099_511_627_776),
     0,
-    'Rate of plan writes above which the bulk lane, repairs and rebuilds wait and the history slows down, for up to two minutes in four, so that an import is stored sooner; 0 means never. Useful only if Elasticsearch shares its CPUs with Redis and the API',
+    'Has no effect; accepted for compatibility',
   ),
   antiEntropyMs: setting(
     'ANTI_ENTROPY_MS',

@@ -3,7 +3,6 @@ import { delay } from '../lib/delay.ts';
 import { failpoint } from '../lib/failpoint.ts';
 import { backoffMs, retry } from '../lib/retry.ts';
 import type { ProjectionMeter } from '../metrics/projection.ts';
-import { burstSampleMs, type WriteBursts } from '../store/indexing/bursts.ts';
 import type { Looks } from '../store/indexing/looks.ts';
 import type { WrittenPlan } from '../store/indexing/projection.ts';
 import { BatchBudget } from './batch-budget.ts';
@@ -33,8 +32,7 @@ import type { StallReporter } from './stall-reporter.ts';
  * dead letters.
  *
  * The size of a batch adapts to the load that the engines accept. While the quick lane is in use, the bulk lane pauses
- * after each batch for as long as the batch took, to leave half of the engines' time to small writes. During a burst of
- * writes, the bulk lane waits altogether.
+ * after each batch for as long as the batch took, to leave half of the engines' time to small writes.
  *
  * On SIGKILL, the broker redelivers all messages with unmarked changes; processing them again is idempotent. If the
  * index is missing at a refresh, everything written since the last refresh is written again.
@@ -53,7 +51,6 @@ export interface BatchLoopDeps extends WriteDeps {
   /** Lane → reports failures of engines. */
   readonly lanePauses: Readonly<Record<Lane, StallReporter>>;
   readonly projecting: ProjectionMeter;
-  readonly bursts: WriteBursts;
   /** Maximum number of plans in one batch. */
   readonly batchPlans: number;
   /** Maximum total bytes of their bodies. */
@@ -154,8 +151,6 @@ export class BatchLoop {
   async #next(): Promise<readonly DeliveryGroup[]> {
     const nowMs = performance.now();
     const refreshDueMs = this.#refreshDueMs();
-    if (this.#lane === 'bulk' && this.#deps.bursts.isOn())
-      this.#resumesMs = Math.max(this.#resumesMs, nowMs + burstSampleMs);
     if (nowMs < this.#resumesMs) {
       await delay(Math.max(Math.min(this.#resumesMs, refreshDueMs) - nowMs, 0), this.#signal);
       return [];

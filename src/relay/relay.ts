@@ -12,6 +12,7 @@ import type { RelayMeter } from '../metrics/relay.ts';
 import type { Blocking } from '../store/connection.ts';
 import {
   acknowledge,
+  type Backlogs,
   type Change,
   ensureGroup,
   readBacklogs,
@@ -47,6 +48,10 @@ const maxBackoffMs = 2_000;
 const maxQuickPending = 1_000;
 /** The same limit in bytes, assuming that they are as large as the announced plan. */
 const maxQuickPendingBytes = 524_288;
+/** The bulk lane is first in, first out. It counts as congested if other organizations have more pending plans than this. */
+const maxPlansAhead = 100;
+/** A backlog of up to this size, one batch by default, passes a congested bulk lane. */
+const maxPassingBytes = 8_388_608;
 /** Maximum total size of the bodies of the plans in one message. A larger plan gets a message of its own. */
 const maxBatchBytes = 1_048_576;
 
@@ -151,15 +156,17 @@ async function announceAll(
 
 /**
  * Groups changes by lane, and splits each lane into messages within their limits. Keeps the order of a lane. Large plans,
- * and those of an organisation with a backlog, use the bulk lane, so that they do not delay others.
- *
- * @param backlogs organisation → number of pending plans
+ * and those of an organisation with a backlog, use the bulk lane, so that they do not delay others. But a small backlog
+ * never lines up behind a large one.
  */
-export function groupBatches(changes: readonly Change[], backlogs: ReadonlyMap<string, number>): Batch[] {
+export function groupBatches(changes: readonly Change[], { total, byOrg }: Backlogs): Batch[] {
   const toLane = ({ org, size }: Change): Lane => {
-    const pending = backlogs.get(org) ?? 0;
-    const hasBacklog = pending > maxQuickPending || pending * size > maxQuickPendingBytes;
-    return size > maxQuickBytes || hasBacklog ? 'bulk' : 'quick';
+    const pending = byOrg.get(org) ?? 0;
+    const isCongested = total - pending > maxPlansAhead;
+    const fits = isCongested
+      ? pending * size <= maxPassingBytes
+      : pending * size <= maxQuickPendingBytes && size <= maxQuickBytes;
+    return fits && pending <= maxQuickPending ? 'quick' : 'bulk';
   };
   return [...Map.groupBy(changes, toLane)].flatMap(([lane, ofLane]) =>
     split(ofLane).map((batch) => ({ lane, changes: batch })),

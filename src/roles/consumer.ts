@@ -24,7 +24,6 @@ import {
   untilReady,
 } from '../store/connection.ts';
 import { requireDurable, watchDurability } from '../store/durability.ts';
-import { WriteBursts } from '../store/indexing/bursts.ts';
 import { lossesIn } from '../store/indexing/pipeline.ts';
 import { watchSharedSettings } from '../store/shared-settings.ts';
 import { reportReady, type Telemetry, toState } from './role.ts';
@@ -45,7 +44,6 @@ export interface ConsumerDeps extends Config {
   /** By lane, the buffer of waiting messages. */
   readonly buffers: Readonly<Record<Lane, BatchBuffer>>;
   readonly projecting: ProjectionMeter;
-  readonly bursts: WriteBursts;
   /** Whether so many announced changes wait that others may wait elsewhere, too. */
   hasBacklog(): boolean;
 }
@@ -89,7 +87,6 @@ export async function runConsumerRole(
     // A loop takes more large plans than fit into a bulk, and puts the others back.
     hasBacklog: () =>
       performance.now() < buffers.bulk.lastTakenMs + config.sweepAfterMs || buffers.quick.size >= minBacklog,
-    bursts: new WriteBursts(store, config.burstBytesPerS),
     bulks: measureBulks(metrics),
     pauses: measurePauses(metrics),
     projecting: measureProjection(

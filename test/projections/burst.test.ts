@@ -1,28 +1,31 @@
 import { expect, test } from 'bun:test';
-import { newPlan, startPlanbase, waitMs } from '../support/own-planbase.ts';
-import { until } from '../support/planbase.ts';
+import { importAll } from '../support/imports.ts';
+import { startPlanbase, waitMs } from '../support/own-planbase.ts';
+import { token, until } from '../support/planbase.ts';
 import { largePlan, unique } from '../support/plans.ts';
 
-const planbase = await startPlanbase({ BURST_BYTES_PER_S: '1' });
+// No plan becomes overdue, so only the lanes decide the order. Released settings stay accepted.
+const planbase = await startPlanbase({ SWEEP_AFTER_MS: '600000', BURST_BYTES_PER_S: '1' });
 
-test('during a burst, small plans become searchable, and large ones when it is over', async () => {
-  const { redis, names } = planbase;
-  // Consumers watch this counter. Unlike real writes, it costs nothing and needs no indexing.
-  const burst = setInterval(() => void redis.store.redis.hincrby(names.state, 'bytes', 100), 50);
-  let large = newPlan();
-  try {
-    // Consumers notice a burst only after they have written a batch or two.
-    await until('a small plan passes a large one', waitMs, async () => {
-      large = largePlan({ objectId: unique(), services: 30, bytes: 70_000 });
-      await planbase.create(large, { prefer: 'wait=3' });
-      const small = newPlan();
-      await planbase.create(small);
-      await planbase.untilState(small, 'searchable');
-      return (await planbase.indexing(large.objectId)) === 'pending';
-    });
-  } finally {
-    clearInterval(burst);
-  }
-  await planbase.untilAtRest();
-  expect(await planbase.indexing(large.objectId)).toBe('searchable');
+/** Imports plans that are too large for the quick lane of an idle pipeline. */
+async function importLarge(org: string, count: number, services: number): Promise<void> {
+  const plans = Array.from({ length: count }, () =>
+    largePlan({ objectId: unique(), org, services, bytes: 70_000 }),
+  );
+  const lines = plans.map((plan) => `${JSON.stringify(plan)}\n`).join('');
+  const answers = await importAll(`${planbase.roles.api.url}/v1/imports`, await token({ org }), lines);
+  expect(answers.map(({ status }) => status)).toEqual(plans.map(() => 201));
+  await planbase.untilAnnounced();
+}
+
+const countPending = (org: string) => planbase.redis.store.redis.zcard(planbase.names.key(`pending:org:${org}`));
+
+test("a small backlog passes another organization's burst", async () => {
+  await planbase.roles['search-consumer'].stop();
+  await importLarge('busy.example', 120, 60);
+  await importLarge('other.example', 10, 30);
+
+  await planbase.replace('search-consumer');
+  await until('the small backlog is searchable', waitMs, async () => (await countPending('other.example')) === 0);
+  expect(await countPending('busy.example')).toBeGreaterThan(30);
 });

@@ -17,7 +17,7 @@ const members = (key: string) => store.redis.zrange(`{planbase}:${key}`, '0', '-
 const keys = async () => (await store.redis.keys('{planbase}:*')).map((key) => key.slice(11)).toSorted();
 
 test('counts the pending plans of an organisation', async () => {
-  const backlog = async () => (await readBacklogs(store, ['a.example'])).get('a.example');
+  const backlog = async () => (await readBacklogs(store, ['a.example'])).byOrg.get('a.example');
   await create('p', 'a.example');
   await create('q', 'b.example');
   expect(await backlog()).toBe(1);

@@ -4,7 +4,6 @@ import { failpoint } from '../../lib/failpoint.ts';
 import { backoffMs } from '../../lib/retry.ts';
 import type { Blocking } from '../../store/connection.ts';
 import { pageBytes } from '../../store/feed/stream.ts';
-import type { WriteBursts } from '../../store/indexing/bursts.ts';
 import { claimRevisions, untilAwaited, untilChanged } from '../../store/indexing/history.ts';
 import { type StallDeps, StallReporter } from '../stall-reporter.ts';
 import { type BatchDeps, storeRevisions } from './history-batch.ts';
@@ -21,7 +20,7 @@ import { type BatchDeps, storeRevisions } from './history-batch.ts';
  * claim expires, and another consumer stores the revisions again, which is harmless.
  *
  * A bulk costs Elasticsearch about as much for one revision as for many. So there is at most one in five seconds, unless
- * a client waits, or there is a backlog and no burst of writes.
+ * a client waits, or there is a backlog.
  */
 const gatherMs = 5_000;
 /** Expired claims and retried revisions are found after this time, even if nothing changes. */
@@ -31,7 +30,6 @@ const idleMs = 2_000;
 export interface HistoryConsumerDeps extends BatchDeps, StallDeps {
   /** A separate connection for blocking reads. */
   readonly blocking: Blocking;
-  readonly bursts: WriteBursts;
   /** Maximum number of revisions in one bulk. */
   readonly batchPlans: number;
   /** Maximum total bytes of their bodies, if it is below 1 MiB. */
@@ -58,7 +56,7 @@ export async function consumeHistory(deps: HistoryConsumerDeps, signal: AbortSig
       pause.end();
       if (isIdle && !claimed.hasMore) {
         await failpoint('history.wait', () => untilChanged(store, blocking, claimed.head, idleMs));
-      } else if (isIdle || !claimed.hasMore || deps.bursts.isOn()) {
+      } else if (isIdle || !claimed.hasMore) {
         // If there are others, another consumer has claimed them.
         const leftMs = startedMs + gatherMs - performance.now();
         await failpoint('history.gather', () => untilAwaited(store, blocking, leftMs));

@@ -129,15 +129,19 @@ export async function takeLease(store: Store, name: string, holder: string, ttlM
   return (await call(store, 'lease', name, holder, ttlMs)) === 1;
 }
 
-/** Returns the number of pending plans of each organisation. */
-export async function readBacklogs(
-  store: Store,
-  orgs: readonly string[],
-): Promise<ReadonlyMap<string, number>> {
-  const counts = await Promise.all(
-    orgs.map((org) => store.redis.zcard(store.names.key(`pending:org:${org}`))),
-  );
-  return new Map(orgs.map((org, index) => [org, counts[index] ?? 0]));
+/** Numbers of pending plans. */
+export interface Backlogs {
+  readonly total: number;
+  readonly byOrg: ReadonlyMap<string, number>;
+}
+
+/** Counts the pending plans of the whole store, and of each of these organizations. */
+export async function readBacklogs({ redis, names }: Store, orgs: readonly string[]): Promise<Backlogs> {
+  const [total, ...counts] = await Promise.all([
+    redis.zcard(names.key('pending')),
+    ...orgs.map((org) => redis.zcard(names.key(`pending:org:${org}`))),
+  ]);
+  return { total, byOrg: new Map(orgs.map((org, index) => [org, counts[index] ?? 0])) };
 }
 
 /**
