@@ -1,6 +1,7 @@
 import { afterAll, expect, test } from 'bun:test';
 import { BulkOverloadError, encodeSteps, sendBulk } from './bulk.ts';
 import { openSearch } from './client.ts';
+import { findSuggestions } from './lists/suggestions.ts';
 import { readHits } from './pages.ts';
 import { PointInTimeGoneError, searchDocuments } from './search-documents.ts';
 
@@ -53,6 +54,12 @@ test('a list is never partial', async () => {
   answer = { status: 200, body: { ...found, timed_out: true } };
   const reading = readHits(search, { limit: 1, timeoutMs: 50, signal }, { index: 'any' });
   await expect(reading).rejects.toMatchObject({ code: 'unavailable' });
+});
+
+test('suggestions never leave out a shard', async () => {
+  answer = { status: 200, body: { ...found, ...failedShard('no_shard_available_action_exception') } };
+  const finding = findSuggestions(search, 'x', 'a', { size: 1, timeoutMs: 50, signal });
+  await expect(finding).rejects.toMatchObject({ code: 'unavailable' });
 });
 
 const item = (index: object) => ({ items: [{ index }] });

@@ -58,6 +58,8 @@ export interface FoundDocuments {
   readonly aggregations: Readonly<Record<string, unknown>>;
   /** Why the result may be incomplete; empty if it is complete. */
   readonly reasons: readonly string[];
+  /** Whether one of the reasons is a shard that did not answer. */
+  readonly lacksShards: boolean;
   /** The id of the point in time for the next request. */
   readonly pointInTime: string | undefined;
 }
@@ -130,6 +132,7 @@ export async function searchDocuments(
     hits: raw.hits,
     aggregations: raw.aggregations ?? {},
     reasons: readReasons(raw, request),
+    lacksShards: raw._shards.successful < raw._shards.total,
     pointInTime: raw.pit_id,
   };
 }

@@ -8,6 +8,7 @@ import type { Metrics } from '../metrics/metrics.ts';
 import type { Caller } from '../store/commit.ts';
 import type { Store } from '../store/connection.ts';
 import type { Feed } from '../store/feed/feed.ts';
+import type { RefillGuard } from '../store/indexing/refill.ts';
 import type { Waits } from '../store/indexing/waits.ts';
 import type { Counts } from './counts.ts';
 import type { OpenCursors } from './search/cursors.ts';
@@ -36,6 +37,7 @@ export interface Context extends Pick<Config, HandlerSettings> {
   readonly feed: Feed;
   readonly markets: Markets;
   readonly waits: Waits;
+  readonly refills: RefillGuard;
   readonly limits: Limits;
   /** Searches whose pages are being read. */
   readonly cursors: OpenCursors;

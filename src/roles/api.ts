@@ -31,6 +31,7 @@ import { watchDurability } from '../store/durability.ts';
 import { Feed } from '../store/feed/feed.ts';
 import { readStoreId } from '../store/identity.ts';
 import { readGenerations } from '../store/indexing/generations.ts';
+import { RefillGuard } from '../store/indexing/refill.ts';
 import { Waits } from '../store/indexing/waits.ts';
 import { checkReadiness } from '../store/reads.ts';
 import { watchSharedSettings } from '../store/shared-settings.ts';
@@ -113,6 +114,7 @@ export async function runApi(
       feedSlowMs: config.feedSlowMs,
       markets,
       waits: new Waits(store),
+      refills: new RefillGuard(store),
       limits,
       cursors,
       searchTimeoutMs: config.searchTimeoutMs,

@@ -136,6 +136,44 @@ test('a first quote is whole while the index is behind', async () => {
   await planbase.untilAtRest();
 });
 
+test('no reader of the index answers with fewer plans while a lost index is refilled', async () => {
+  const { create, headers } = await openOrg();
+  const ids = [await create(500), await create(600)];
+  await planbase.untilAtRest();
+  await planbase.roles['search-consumer'].stop();
+  await send('DELETE', `/${await planbase.index()}`);
+  // It creates the new index, and dies before it writes a plan.
+  await planbase.launch('search-consumer', { FAILPOINT: 'kill after indices.create' }).exited;
+
+  // Without a Change-Token, nothing waits for the plans.
+  const options = { base: reader.url, headers: { authorization: headers.authorization } };
+  const readAll = () =>
+    Promise.all([
+      call('GET', '/v1/plans', options),
+      call('GET', `/v1/plans?county=${harris}&age=40&sort=premium`, options),
+      call('POST', '/v1/search', { ...options, body: {} }),
+      call('POST', '/v1/search', { ...options, body: { paged: true } }),
+      call('GET', '/v1/suggestions?prefix=y', options),
+      call('GET', '/v1/places?q=Harris', options),
+    ]);
+  for (const response of await readAll()) {
+    expect([response.url, response.status]).toEqual([response.url, 503]);
+    expect((await response.json()).detail).toContain('being refilled');
+  }
+  // These read Redis instead.
+  const body = { county: harris, people: [{ age: 40 }] };
+  expect(await (await call('POST', '/v1/quotes', { ...options, body })).json()).toMatchObject({ total: 2 });
+  const positions = await (await call('GET', '/v1/markets/TX/2026/positions', options)).text();
+  const exported = await (await call('GET', '/v1/exports', options)).text();
+  for (const id of ids) expect([positions, exported]).toEqual(Array(2).fill(expect.stringContaining(id)));
+
+  await planbase.replace('search-consumer');
+  await planbase.untilAtRest();
+  const responses = await readAll();
+  expect(responses.map(({ status }) => status)).toEqual(responses.map(() => 200));
+  expect((await responses[0].json()).items).toHaveLength(2);
+});
+
 test('a first quote has a plan that the index has rejected', async () => {
   const { org, create, remove, premiums } = await openOrg();
   const objectId = await create(500);

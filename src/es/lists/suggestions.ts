@@ -1,3 +1,4 @@
+import { Failure } from '../../lib/failure.ts';
 import type { Aggregation, Query, Search } from '../client.ts';
 import { searchDocuments } from '../search-documents.ts';
 import { anyOf, nameHas, nameIs, ofOrg, typeBeginsWith } from './clauses.ts';
@@ -127,7 +128,11 @@ async function countValues<Name extends string>(
     },
   };
   const request = { query, size: 0, sort: [], aggs, trackTotalHits: false, timeoutMs, terminateAfter };
-  const { aggregations } = await searchDocuments(search, request, undefined, signal);
+  const { aggregations, lacksShards } = await searchDocuments(search, request, undefined, signal);
+  if (lacksShards)
+    throw new Failure('unavailable', 'Part of the search index is unreachable. Retry later.', {
+      retryAfterS: 1,
+    });
   // These are aggregations of terms.
   return aggregations as { readonly [Key in Name]?: Buckets };
 }

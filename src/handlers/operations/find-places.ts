@@ -25,7 +25,11 @@ export const findPlaces: Handlers<Context>['findPlaces'] = async (request, conte
     },
   };
   const bounds = { timeoutMs: context.searchTimeoutMs, signal };
+  const visible = caller.all ? undefined : org;
   const findYears = (counties: readonly string[]) =>
-    findCountyYears(context.search, caller.all ? undefined : org, counties, bounds);
-  return { status: 200, headers: {}, body: await searchPlaces(atlas, query, findYears) };
+    findCountyYears(context.search, visible, counties, bounds);
+  const confirmComplete = await context.refills.requireComplete(visible);
+  const body = await searchPlaces(atlas, query, findYears);
+  await confirmComplete();
+  return { status: 200, headers: {}, body };
 };

@@ -38,6 +38,7 @@ export const listPlans: Handlers<Context>['listPlans'] = async (request, context
   const shopper = isForeign ? undefined : toShopper(given);
   const counts = { total: include.includes('total'), facets };
   const page = { after, limit, timeoutMs: context.searchTimeoutMs, signal };
+  const confirmComplete = await context.refills.requireComplete(org);
   const { items, end, counted } = await findPage(context, {
     client: request,
     filter: { ...visible, org },
@@ -46,6 +47,7 @@ export const listPlans: Handlers<Context>['listPlans'] = async (request, context
     page,
     counts,
   });
+  await confirmComplete();
   const next = toNext('/v1/plans', query, end && encodeCursor(toList(sort), JSON.stringify(end)));
   const more = { ...counted, ...(isForeign && { unmatched: ['org' as const] }), ...next.members };
   const body = include.includes('plan')

@@ -37,10 +37,12 @@ export const searchPlans: Handlers<Context>['searchPlans'] = async (request, con
   if (body.cursor !== undefined && sent === undefined) return problem('foreign-cursor');
   if (sent !== undefined && sent.expiresAtMs <= Date.now()) return problem('cursor-expired');
   await context.waits.untilVisible('search', caller, decodeChangeToken(headers['change-token']), signal);
+  const confirmComplete = await context.refills.requireComplete(caller.all ? undefined : caller.org);
   const isPaged = body.paged === true && readSize(body) > 0;
   const page = sent ?? (isPaged ? await openFirstPage(context, principal) : undefined);
   try {
     const found = await searchDocuments(context.search, search, page, signal);
+    await confirmComplete();
     const hits = found.hits.hits.slice(0, readSize(body));
     const after = hits.at(-1)?.sort;
     let cursor: string | undefined;

@@ -27,10 +27,12 @@ export const suggest: Handlers<Context>['suggest'] = async (request, context) =>
   const { prefix, limit, include = [] } = query;
   const bounds = { size: spellings * limit, timeoutMs: context.searchTimeoutMs, signal };
   const org = caller.all ? undefined : caller.org;
+  const confirmComplete = await context.refills.requireComplete(org);
   const [{ serviceNames, planTypes }, meant] = await Promise.all([
     findSuggestions(context.search, prefix, org, bounds),
     include.includes('meant') ? findMeant(context.search, prefix, org, bounds) : undefined,
   ]);
+  await confirmComplete();
   const body = {
     serviceNames: unite(serviceNames, limit),
     planTypes: unite(planTypes, limit),

@@ -31,6 +31,12 @@ local function claim_overdue(plans, limit, before, now, claim)
   return count > limit
 end
 
+-- Ends the refill of a lost index once no plan is in doubt, so that later repairs do not interrupt searches.
+local function end_refill_if_done()
+  local state = redis.call('HMGET', STATE, 'refilling', 'seedDoubts')
+  if state[1] and not state[2] and redis.call('ZCOUNT', PENDING, 0, 0) == 0 then redis.call('HDEL', STATE, 'refilling') end
+end
+
 -- ARGV: limit, claimUs, ageUs, then plan and claim of plans that the caller gives back. Claims plans that must be
 -- written: requested ones, those of `backfill`, and those that have been pending for longer than ageUs. A plan whose
 -- claim has expired is claimed alone, because it may crash its consumer. Returns the claim, the microseconds until more
@@ -46,6 +52,7 @@ function api.claim(_, args)
   local claim, plans = digits(now + tonumber(args[2])), {}
   if limit == 0 then return { claim, '0', 0 } end
   retry_failed_page()
+  end_refill_if_done()
   local expired = claim_expired(now, claim)
   if expired then
     if redis.call('HINCRBY', EXPIRED, expired, 1) < MAX_EXPIRED then return { claim, '0', 0, expired } end

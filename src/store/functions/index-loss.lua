@@ -2,6 +2,8 @@
 -- the same name. It uses these fields of `state`:
 --
 --   liveUuid       UUID of the live index; absent until a process has read it, `new` until the index is created
+--   replacement    number of the last live generation that began empty although there were plans
+--   refilling      set until that generation has all plans; meanwhile, a pending plan with score 0 may be missing from it
 --   historyUuid    UUID of the index of the history; absent until a process has read it
 --   historyEpoch   changes with each new index of the history
 --   historyFrom    how far the stream was made pending for a new index of the history; absent when that is complete
@@ -48,7 +50,10 @@ function api.replace_live_index(_, args)
   local number = digits(next_number())
   redis.call('HSET', STATE, 'live', generation_of(number), 'liveUuid', 'new', 'epoch', number)
   retry_failed()
-  if redis.call('EXISTS', PLANS) == 1 then begin_seeding(true) end
+  if redis.call('EXISTS', PLANS) == 1 then
+    begin_seeding(true)
+    redis.call('HSET', STATE, 'replacement', number, 'refilling', '1')
+  end
   return generation_of(number)
 end
 

@@ -1,0 +1,59 @@
+import { Failure } from '../../lib/failure.ts';
+import type { Store } from '../connection.ts';
+import { readOldestPending } from '../reads.ts';
+
+/*
+ * A lost search index is replaced by an empty one, which has the alias while it is refilled. Elasticsearch answers from
+ * it without any sign that plans are missing, so whoever presents its results as complete must ask Redis.
+ */
+
+/** The last replacement of the search index. */
+interface Replacement {
+  /** Null if there has been none. */
+  readonly id: string | null;
+  readonly isRefilling: boolean;
+}
+
+const incomplete = (): Failure =>
+  new Failure('unavailable', 'The search index is being refilled and is still missing plans. Retry later.', {
+    retryAfterS: 5,
+    reason: 'index is being refilled',
+  });
+
+/** Keeps an API process from answering from an index that is being refilled. */
+export class RefillGuard {
+  readonly #store: Store;
+  #lastKnown: Replacement | undefined;
+
+  constructor(store: Store) {
+    this.#store = store;
+  }
+
+  /**
+   * Call this before reading the index, and the function that it returns afterward, because the index may be replaced
+   * in between. Both throw `Failure('unavailable')` if the results could lack plans of the organization.
+   *
+   * @param org undefined for all organizations
+   */
+  async requireComplete(org: string | undefined): Promise<() => Promise<void>> {
+    const before = await this.#read();
+    if (before?.isRefilling) {
+      const [oldest] = await readOldestPending(this.#store, [JSON.stringify(['search', org ?? ''])]);
+      if (oldest === 0) throw incomplete();
+    }
+    return async () => {
+      if ((await this.#read())?.id !== before?.id) throw incomplete();
+    };
+  }
+
+  async #read(): Promise<Replacement | undefined> {
+    const { redis, names } = this.#store;
+    try {
+      const [id = null, refilling] = await redis.hmget(names.state, 'replacement', 'refilling');
+      this.#lastKnown = { id, isRefilling: refilling !== null };
+    } catch {
+      // Searches also work while Redis is unreachable. No refill can begin or end without it.
+    }
+    return this.#lastKnown;
+  }
+}

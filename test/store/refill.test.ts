@@ -1,0 +1,64 @@
+import { expect, test } from 'bun:test';
+import { closeStore, openStore, untilReady } from '../../src/store/connection.ts';
+import { readKnown, replaceLive } from '../../src/store/indexing/index-loss.ts';
+import { RefillGuard } from '../../src/store/indexing/refill.ts';
+import { claim } from '../support/store.ts';
+import { startStore } from './own-store.ts';
+
+const { redis, store, create, markPlans, backfillAll, startRebuild } = await startStore();
+const guard = new RefillGuard(store);
+const refilled = 'is being refilled';
+
+const loseIndex = async () => replaceLive(store, await readKnown(store), []);
+
+/** Returns whether organizations `a` and `b`, and a caller who sees all, may search. */
+async function listAllowed(): Promise<boolean[]> {
+  const checks = await Promise.allSettled(['a', 'b', undefined].map((org) => guard.requireComplete(org)));
+  return checks.map(({ status }) => status === 'fulfilled');
+}
+
+test('an organization can search again once its own plans are back', async () => {
+  await create('p', { org: 'a' });
+  await create('q', { org: 'b' });
+  await loseIndex();
+  expect(await listAllowed()).toEqual([false, false, false]);
+  await claim(store, 10, 60_000);
+  await markPlans('p');
+  expect(await listAllowed()).toEqual([true, false, false]);
+  await markPlans('q');
+  expect(await listAllowed()).toEqual([true, true, true]);
+});
+
+test('after a refill, neither new writes, a repair nor a rebuild interrupt searches', async () => {
+  await create('p', { org: 'a' });
+  await loseIndex();
+  await backfillAll();
+  const confirm = await guard.requireComplete('a');
+  await create('q', { org: 'b' });
+  // The score of a repair.
+  for (const key of ['pending', 'pending:org:a']) await store.redis.zadd(store.names.key(key), 0, 'p');
+  await startRebuild();
+  expect(await listAllowed()).toEqual([true, true, true]);
+  await confirm();
+});
+
+test('a search fails if the index was replaced while it ran, even if the refill is over', async () => {
+  await create('p', { org: 'a' });
+  const confirm = await guard.requireComplete('a');
+  await loseIndex();
+  await backfillAll();
+  await expect(confirm()).rejects.toThrow(refilled);
+});
+
+test('without Redis, searches work unless a refill was under way', async () => {
+  await create('p', { org: 'a' });
+  const own = openStore(redis.url, store.logger);
+  await untilReady(own.redis, 20_000);
+  const [before, during] = [new RefillGuard(own), new RefillGuard(own)];
+  await before.requireComplete('a');
+  await loseIndex();
+  await expect(during.requireComplete('a')).rejects.toThrow(refilled);
+  closeStore(own);
+  await (await before.requireComplete('a'))();
+  await expect(during.requireComplete('a')).rejects.toMatchObject({ code: 'unavailable' });
+});
