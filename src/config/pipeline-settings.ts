@@ -126,7 +126,7 @@ export const indexSettings = {
     'DROP_REPLICAS_AT',
     integer(0, 1_000_000_000),
     0,
-    'Number of pending plans at which the search index drops its replicas until the backlog ends; 0 means never. If a node is lost meanwhile, searches and quotes fail until it returns or, after 30 seconds, a new index starts filling from Redis',
+    'Number of pending plans at which the search index drops its replicas until the backlog ends; 0 means never. If a node is lost meanwhile, searches fail until it returns or a new index, begun after 30 seconds, has been filled from Redis',
   ),
   burstBytesPerS: setting(
     'BURST_BYTES_PER_S',

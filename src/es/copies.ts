@@ -12,6 +12,15 @@ const ignore = [408];
  */
 export const noReplicas = '0-0';
 
+/** Returns the number of replicas that the live index is set to have; undefined unless Elasticsearch answers in time. */
+export async function countCopies(search: Search, timeoutMs: number): Promise<number | undefined> {
+  const found = await search.indices
+    .getSettings({ index: search.names.plans }, { signal: AbortSignal.timeout(timeoutMs) })
+    .catch(() => ({}));
+  const replicas = Object.values(found)[0]?.settings?.index?.number_of_replicas;
+  return replicas === undefined ? undefined : Number(replicas);
+}
+
 /**
  * Whether a shard of the index has had no copy for half a minute, and none is recovering. A node that only restarts is
  * back by then.

@@ -3,6 +3,17 @@ import type { Metrics } from './metrics.ts';
 /** Metrics that only search consumers have. */
 export type SearchMeter = ReturnType<typeof measureSearch>;
 
+/** Reports the replicas of the live index, which `count` reads at every scrape. */
+export function measureReplicas(metrics: Metrics, count: () => Promise<number | undefined>): void {
+  metrics.snapshot(count, [
+    {
+      name: 'planbase_index_replicas',
+      help: 'Replicas that the search index is set to have; 0 while they are dropped for a backlog, or a new index is being filled.',
+      of: (replicas) => replicas,
+    },
+  ]);
+}
+
 export function measureSearch(metrics: Metrics) {
   const marks = metrics.counters(
     'planbase_marks_total',

@@ -1,21 +1,28 @@
 import type { Config } from '../config.ts';
 import { Claims } from '../consumers/search/claims.ts';
 import { consume, consumeClaims } from '../consumers/search/consume-search.ts';
+import { countCopies } from '../es/copies.ts';
 import { Mappings } from '../es/mappings.ts';
 import { WorkGate } from '../lib/work-gate.ts';
 import { runAntiEntropy } from '../maintenance/drift/anti-entropy.ts';
 import { reconcileIndices, runIndexReconciler } from '../maintenance/drift/index-reconciler.ts';
 import { runRebuildController } from '../maintenance/rebuild/rebuild-controller.ts';
-import { measureSearch, type SearchMeter } from '../metrics/search.ts';
+import { measureReplicas, measureSearch, type SearchMeter } from '../metrics/search.ts';
 import { openBlocking } from '../store/connection.ts';
 import { Looks } from '../store/indexing/looks.ts';
 import { type Consumer, type ConsumerDeps, runConsumerRole } from './consumer.ts';
 import type { Telemetry } from './role.ts';
 
+/** A scrape must succeed while Elasticsearch is frozen. */
+const scrapeWaitMs = 1_000;
+
 /** Runs the role `search-consumer`. Returns after a clean stop. */
 export function runSearchConsumer(config: Config, telemetry: Telemetry, signal: AbortSignal): Promise<void> {
   const searching = measureSearch(telemetry.metrics);
-  const makeConsumer = (deps: ConsumerDeps) => searchConsumer(deps, searching);
+  const makeConsumer = (deps: ConsumerDeps) => {
+    measureReplicas(telemetry.metrics, () => countCopies(deps.search, scrapeWaitMs));
+    return searchConsumer(deps, searching);
+  };
   return runConsumerRole('search-consumer', makeConsumer, config, telemetry, signal);
 }
 

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'bun:test';
 import { blockWrites } from '../crash-points/provocations.ts';
 import { readDefinition, send } from '../support/indices.ts';
+import { scrape } from '../support/metrics.ts';
 import { startPlanbase, waitMs } from '../support/own-planbase.ts';
 import { control, until } from '../support/planbase.ts';
 import { isStopped } from '../support/role.ts';
@@ -90,6 +91,28 @@ test('replicas stay without the setting', async () => {
   await release();
 });
 
+test('the metrics and doctor show dropped replicas', async () => {
+  const { release } = await makeBacklog();
+  const { url } = await planbase.replace('search-consumer', dropping);
+  const look = async () => [
+    (await scrape(url)).value('planbase_index_replicas'),
+    (await planbase.run('doctor', '--json')).lines.some((line) => line.includes('dropped for a backlog')),
+  ];
+  expect(await look()).toEqual([0, true]);
+  await release();
+  await untilReplicas(2);
+  expect(await look()).toEqual([2, false]);
+});
+
+test('a small backlog does not drop the replicas that a new index has just been given', async () => {
+  const { live, release } = await makeBacklog();
+  const { _meta: label } = (await readDefinition(live)).mappings;
+  await send('PUT', `/${live}/_mapping`, { _meta: { ...label, isFilling: true, copies: 2 } });
+  await planbase.replace('search-consumer', { DROP_REPLICAS_AT: `${2 * backlog}` });
+  expect(await readReplicas(live)).toMatchObject({ count: 2 });
+  await release();
+});
+
 test('the index is replaced, and no plan is lost, if its node is lost during the backlog', async () => {
   const { live, plans } = await makeBacklog();
   await planbase.replace('search-consumer', dropping);
@@ -102,7 +125,16 @@ test('the index is replaced, and no plan is lost, if its node is lost during the
   });
   await control.stop(node);
   try {
-    await until('there is another index', waitMs, async () => (await planbase.index()) !== live);
+    // The first list that succeeds counts.
+    const list = `/v1/plans?${plans.map(({ objectId }) => `objectId=${objectId}`).join('&')}`;
+    let listed: unknown;
+    await until('a list succeeds', waitMs, async () => {
+      const response = await planbase.request('GET', list);
+      listed = (await response.json()).items;
+      return response.status !== 503;
+    });
+    expect(listed).toHaveLength(backlog);
+    expect(await planbase.index()).not.toBe(live);
     await planbase.expectProjected(plans);
     await untilReplicas(1);
   } finally {

@@ -1,4 +1,5 @@
 import type { Search } from '../../es/client.ts';
+import { noReplicas } from '../../es/copies.ts';
 import { type Finding, isAtLeast, type Note } from './finding.ts';
 
 const part = 'elasticsearch';
@@ -58,8 +59,17 @@ async function checkCopies(search: Search, indices: Indices, put: Put): Promise<
       'There is one node, so a disk failure loses the history. If you started more, they have not joined the cluster.';
     return [{ part, note }];
   }
-  return Object.entries(indices).flatMap(([index, { settings }]) => {
+  return Object.entries(indices).flatMap(([index, { settings }]): (Finding | Note)[] => {
+    if (settings?.index?.auto_expand_replicas === noReplicas) {
+      const problem = `The replicas of ${index} were dropped for a backlog, so losing a node interrupts searches until the index is refilled.`;
+      const fix = 'They return when the backlog ends. To keep them in the future, set DROP_REPLICAS_AT=0.';
+      return [{ part, problem, fix }];
+    }
     const copies = Number(settings?.index?.number_of_replicas ?? 0) + 1;
+    if (copies === 1 && index !== search.names.history) {
+      const note = `${index} has no replicas, so losing a node interrupts searches. A new index gets them once it is filled.`;
+      return [{ part, note }];
+    }
     if (copies <= nodes) return [];
     const loss =
       index === search.names.history

@@ -94,11 +94,11 @@ async function reconcileCopies(deps: ReconcilerDeps, known: Known, indices: Indi
   if (isFilling && (await failpoint('indices.health', () => isLost(search, live))))
     return restoreLive(deps, known, undefined);
   // A backlog ends far below where it begins, because new replicas are a copy of the whole index.
-  const minBacklog = isFilling ? dropReplicasAt / 10 : dropReplicasAt;
-  if (dropReplicasAt > 0 && pending >= minBacklog) {
+  const hasBacklog = dropReplicasAt > 0 && pending >= dropReplicasAt / 10;
+  if (hasBacklog && pending >= dropReplicasAt) {
     if (await failpoint('indices.dropCopies', () => dropCopies(search, live)))
       logger.info({ live, pending }, 'index replicas dropped until the backlog ends');
-  } else if (isFilling && (isComplete || Date.now() - createdMs > maxFillingMs)) {
+  } else if (isFilling && !hasBacklog && (isComplete || Date.now() - createdMs > maxFillingMs)) {
     if (await failpoint('indices.copy', () => addCopies(search, live, copies)))
       logger.info({ live, copies }, 'index replicas added');
   }
