@@ -18,7 +18,8 @@ async function importLarge(org: string, count: number, services: number): Promis
   await planbase.untilAnnounced();
 }
 
-const countPending = (org: string) => planbase.redis.store.redis.zcard(planbase.names.key(`pending:org:${org}`));
+const countPending = (org: string) =>
+  planbase.redis.store.redis.zcard(planbase.names.key(`pending:org:${org}`));
 
 test("a small backlog passes another organization's burst", async () => {
   await planbase.roles['search-consumer'].stop();
@@ -26,6 +27,10 @@ test("a small backlog passes another organization's burst", async () => {
   await importLarge('other.example', 10, 30);
 
   await planbase.replace('search-consumer');
-  await until('the small backlog is searchable', waitMs, async () => (await countPending('other.example')) === 0);
+  await until(
+    'the small backlog is searchable',
+    waitMs,
+    async () => (await countPending('other.example')) === 0,
+  );
   expect(await countPending('busy.example')).toBeGreaterThan(30);
 });
