@@ -234,6 +234,6 @@ function ifOpen(step: () => void): void {
 /** Returns why a request was refused. */
 export async function readReason(response: Response): Promise<string> {
   // RFC 9457. A proxy may respond with something else.
-  const problem = (await response.json().catch(() => ({}))) as NonNullable<Answer['problem']>;
-  return problem.detail ?? problem.title ?? 'no reason was given';
+  const problem = (await response.json().catch(() => null)) as Answer['problem'] | null;
+  return problem?.detail ?? problem?.title ?? 'no reason was given';
 }
