@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, setDefaultTimeout, test } from 'bun:test';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { makePlan } from '../../src/plan/make.ts';
+import { writeMarket } from '../../src/plan-files/cms/market.fixture.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { makeMarketFiles } from '../fixtures/market-files.ts';
 import { api, authorize, call, token } from '../support/planbase.ts';
@@ -202,4 +203,37 @@ test('declares the market of CMS files, also without a changed plan, and takes t
   await press('Undo');
   await heading('0 plans undone');
   expect(await isDeclared()).toBe(false);
+});
+
+test('asks before an insurer is withdrawn, and takes that back', async () => {
+  const org = `${unique()}.example`;
+  const headers = await authorize({ org });
+  const isStored = async () => (await call('GET', `/v1/plans/${org}:22222TX0010002-01:2027`, { headers })).ok;
+  const choose = (market) =>
+    page
+      .getByLabel('Choose files')
+      .setInputFiles(
+        Object.entries(writeMarket(market)).map(([name, text]) => ({
+          name,
+          mimeType: 'text/csv',
+          buffer: Buffer.from(text),
+        })),
+      );
+  await page.evaluate(`sessionStorage.setItem('token', ${JSON.stringify(await token({ org }))})`);
+  await page.reload();
+  await choose([{ number: 1 }, { number: 2, insurer: 22222 }]);
+  await press('Apply to 2 plans');
+  await heading('2 plans saved');
+
+  await choose([{ number: 1, rate: 420 }]);
+  await page.getByRole('heading', { name: 'Is this the whole market?' }).waitFor();
+  await expectGoodView(page);
+  await press('Remove what is not in the files');
+  await heading('1 plan would change, 1 plan would be withdrawn');
+  await press('Apply to 2 plans');
+  await heading('2 plans saved');
+  expect(await isStored()).toBe(false);
+  await press('Undo');
+  await heading('2 plans undone');
+  expect(await isStored()).toBe(true);
 });
