@@ -144,18 +144,20 @@ function Noted({ plans, state }: { readonly plans: readonly CheckedPlan[]; reado
 /** Asks whether insurers have left, or were only left out of the files. */
 function Refusal({ text, state }: { readonly text: string; readonly state: FilesState }) {
   return (
-    <section class="card part side note" aria-labelledby="refusal">
-      <h2 id="refusal">Is this the whole market?</h2>
-      <p>{text}</p>
-      <p class="row">
-        <CheckAgain state={state} with={{ isExtract: true }}>
-          This is only an extract
-        </CheckAgain>
-        <CheckAgain state={state} with={{ removesMissing: true }}>
-          Remove what is not in the files
-        </CheckAgain>
-      </p>
-    </section>
+    <div class="two">
+      <section class="card part side note" aria-labelledby="refusal">
+        <h2 id="refusal">Is this the whole market?</h2>
+        <p>{text}</p>
+        <p class="row">
+          <CheckAgain state={state} with={{ isExtract: true }}>
+            This is only an extract
+          </CheckAgain>
+          <CheckAgain state={state} with={{ removesMissing: true }}>
+            Remove what is not in the files
+          </CheckAgain>
+        </p>
+      </section>
+    </div>
   );
 }
 
