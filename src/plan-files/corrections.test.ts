@@ -14,7 +14,7 @@ const terms = {
   sbc: some('https://a.example/sbc', ''),
   places: some([], ['48201'], ['48201', '48157', '48113'], ['48201 77004,77005', '48113'], ['48201 77004']),
   ratedAreas: fc.subarray([8, 10]),
-  rate: some(400, 450),
+  rate: some(400, 450, 4000),
   tobacco: some('', 50),
   lacksAges: fc.subarray(['0-14', '40', '64 and over']),
   quarters: fc.subarray([0, 1, 2, 3]),
@@ -145,7 +145,8 @@ test('a plan is not withdrawn without --replace, or if an unreadable row may be 
 test('an implausible rate or a value that became unreadable keeps the plan, but a cell that always was does not', async () => {
   const store = await open([one, { ...two, hsa: 'maybe' }, other]);
   const corrected = [
-    { ...one, rate: 900 },
+    // The youngest age in rating area 10 gets the placeholder 9999.
+    { ...one, rate: 9989 },
     { ...two, hsa: 'maybe', rate: 450 },
     { ...other, ehbShare: '#REF!' },
   ];

@@ -1,13 +1,14 @@
 import { canonical } from '../json/canonical.ts';
 import { describeRevisions, findChanges, removed } from '../plan/describe.ts';
 import { mergePlans } from '../plan/merge.ts';
+import type { MergeRules } from '../plan/stated-rates.ts';
 import { areSameRates } from '../plan/stated-rates.ts';
 import type { Plan } from '../plan/types.ts';
 import { type Base, findBase } from './base.ts';
 import { type Decision, type Note, type Rules, type StoredPlans, toLabel } from './decision.ts';
 import type { NewestPlan } from './revisions.ts';
 import type { UnreadableCell } from './sheets/row.ts';
-import { mergeStated, type StatedPlan, type UpdateRules } from './stated-plan.ts';
+import { mergeStated, type StatedPlan } from './stated-plan.ts';
 
 const maxZeros = 20;
 
@@ -28,7 +29,7 @@ export async function decideNew(
   stated: StatedPlan,
   stored: StoredPlans | undefined,
   compares: boolean,
-  rules: Partial<UpdateRules>,
+  rules: Partial<MergeRules>,
 ): Promise<Decision> {
   const { objectId } = stated;
   const { plan, cells } = mergeStated(stated, undefined, rules);
@@ -48,7 +49,7 @@ export async function decideNew(
 }
 
 /** Whether a stored plan has all that the file states, and no other benefits or rates. */
-function agreesWith(stated: StatedPlan, stored: Plan, rules: Partial<UpdateRules>): boolean {
+function agreesWith(stated: StatedPlan, stored: Plan, rules: Partial<MergeRules>): boolean {
   const { plan, cells, missing } = mergeStated(stated, stored, rules);
   return plan !== undefined && cells.length + missing.length === 0 && areSamePlans(plan, stored);
 }
@@ -97,7 +98,7 @@ async function toNew(
 export async function decide(
   stated: StatedPlan,
   stored: StoredPlans,
-  rules: Rules & Partial<UpdateRules>,
+  rules: Rules & Partial<MergeRules>,
 ): Promise<Decision> {
   const { objectId, revision } = stated;
   const { plan, cells } = mergeStated(stated, undefined, rules);
@@ -132,7 +133,7 @@ function update(
   stated: StatedPlan,
   base: Base,
   newest: NewestPlan,
-  rules: Rules & Partial<UpdateRules>,
+  rules: Rules & Partial<MergeRules>,
 ): Decision {
   const { plan: mine, cells, missing, notes: remarks = [] } = mergeStated(stated, base.plan, rules);
   if (mine === undefined) return toKept(newest.plan, cells, unreadable);

@@ -31,15 +31,10 @@ export interface StatedValues {
   findPlace(column: string): Place | undefined;
 }
 
-export interface UpdateRules extends MergeRules {
-  /** Whether the files have the plan's whole market, so that whatever they lack has ended. */
-  readonly isWhole?: boolean;
-}
-
 /** Returns a plan's rates after an import. */
 export type ChangeRates = (
   plan: RatedPlan,
-  rules: UpdateRules,
+  rules: MergeRules,
 ) => Omit<MergedPlan, 'plan'> & { readonly premiums: Premium[] };
 
 export interface MergedPlan {
@@ -54,7 +49,7 @@ export interface MergedPlan {
 }
 
 /** Returns the plan that files state: alone, or on top of a stored one. Implausible values count as unreadable. */
-export function mergeStated(stated: StatedPlan, stored?: Plan, given: Partial<UpdateRules> = {}): MergedPlan {
+export function mergeStated(stated: StatedPlan, stored?: Plan, given: Partial<MergeRules> = {}): MergedPlan {
   const { isWhole = false, isConfirmed = false } = given;
   const rules = { isWhole, isConfirmed, removesMissing: isWhole || given.removesMissing === true };
   const values = stated.values?.(stored);

@@ -33,6 +33,8 @@ export interface MergeRules {
   readonly removesMissing: boolean;
   /** Whether implausible values are correct. */
   readonly isConfirmed: boolean;
+  /** Whether the files have the plan's whole market, so that whatever they lack has ended. */
+  readonly isWhole?: boolean;
 }
 
 /** States rates that are complete. */
@@ -62,7 +64,7 @@ function toComparable(premium: Premium): string {
 export function applyRates(
   stored: Premium,
   stated: StatedRates,
-  { removesMissing, isConfirmed }: MergeRules,
+  { removesMissing, isConfirmed, isWhole }: MergeRules,
 ): { readonly premium: Premium; readonly lacking: readonly string[]; readonly faults: readonly RateFault[] } {
   const faults: RateFault[] = [];
   const isDoubted = (column: string, value: unknown, problem: string | undefined): boolean => {
@@ -74,7 +76,8 @@ export function applyRates(
     const screened = { ...rates };
     for (const [key, rate] of Object.entries(rates)) {
       if (typeof rate !== 'number') continue;
-      const old = before[key];
+      // When CMS corrects a market, the stored rate is the doubtful one.
+      const old = isWhole && before[key] !== rate ? undefined : before[key];
       if (isDoubted(prefix + key, rate, doubtRate(rate, typeof old === 'number' ? old : undefined)))
         screened[key] = 'unknown';
     }
