@@ -29,8 +29,9 @@ export async function openQuoter(source: Source, env: Environment, signal: Abort
   const { from, url, token } = source;
   if (from !== undefined) {
     if ((url ?? token) !== undefined) throw new UsageError('Give --from, or --url and --token, not both.');
-    const location = /^(https?|file):/i.test(from) ? from : userPath(from);
-    if (location === from && !URL.canParse(from)) throw new UsageError('--from is not a valid URL.');
+    const isUrl = /^(https?|file):/i.test(from);
+    if (isUrl && !URL.canParse(from)) throw new UsageError('--from is not a valid URL.');
+    const location = isUrl ? from : userPath(from);
     return openPublished(readFrom(location), (date) => `from ${location}, as of ${date}`);
   }
   // A quote from a folder need not load these.
