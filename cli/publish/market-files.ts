@@ -10,12 +10,13 @@ import {
   type MarketIndex,
   type PlanList,
 } from '../../src/published/format.ts';
-import { type PackedPlans, pick } from '../../src/published/packed-plans.ts';
+import { pick } from '../../src/published/packed-plans.ts';
+import { type PackedTerms, toSteps } from '../../src/published/packed-terms.ts';
 import type { DataFiles } from './data-files.ts';
 import { type PlanGroups, Positions, packPlans, toTerms } from './plan-groups.ts';
 
 interface Group {
-  readonly terms: FileName<PackedPlans>;
+  readonly terms: FileName<PackedTerms>;
   readonly counties: ReadonlySet<string>;
   /** Each distinct list of premiums, as the JSON of its `CountyRates` in a county. */
   readonly rates: readonly ((county: string) => string)[];
@@ -79,7 +80,11 @@ function toCountyFile(all: readonly Group[], county: string): string {
 function toCountyRates(premiums: readonly Premium[]): (county: string) => string {
   const entries = premiums.map(({ counties, zipCodes, ...premium }) => ({
     premium,
-    text: JSON.stringify(premium),
+    text: JSON.stringify({
+      ...premium,
+      prices: toSteps(premium.prices),
+      tobaccoPrices: toSteps(premium.tobaccoPrices),
+    }),
     counties: new Set(counties),
     zipCodes,
   }));

@@ -4,6 +4,7 @@ import { toQuotedTerms } from '../../src/plan/rate-card.ts';
 import { listSoldCounties } from '../../src/plan/stated-rates.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { type PackedPlans, packBenefit } from '../../src/published/packed-plans.ts';
+import type { PackedTerms } from '../../src/published/packed-terms.ts';
 
 export interface KeptPlan {
   readonly objectId: string;
@@ -123,15 +124,14 @@ export function packPlans(group: readonly KeptPlan[]): PackedPlans {
 }
 
 /** Leaves out the rates, which each county has for itself, and the texts that no quote reads. */
-export function toTerms({ benefits, plans }: PackedPlans): PackedPlans {
-  const distinct = new Positions();
-  const texts = benefits.map((benefit) =>
-    JSON.stringify({ objectId: '', code: benefit.code, ...toQuotedTerms(benefit) }),
-  );
-  const slim = plans.map(({ premiums, ...plan }) => ({
-    ...plan,
-    linkedPlanServices: [],
-    ...(plan.benefits && { benefits: plan.benefits.map((at) => distinct.of(texts[at] ?? '')) }),
-  }));
-  return { benefits: JSON.parse(distinct.toList()), premiums: [], plans: slim };
+export function toTerms({ benefits, plans }: PackedPlans): PackedTerms {
+  const [codes, terms, designs] = [new Positions(), new Positions(), new Positions()];
+  const positions = benefits.map((benefit) => terms.of(JSON.stringify(toQuotedTerms(benefit))));
+  const slim = plans.map(({ premiums, benefits: own = [], ...plan }) => {
+    const list = codes.of(JSON.stringify(own.map((at) => benefits[at]?.code)));
+    const design = designs.of(JSON.stringify([list, ...own.map((at) => positions[at])]));
+    return { ...plan, linkedPlanServices: [], design };
+  });
+  const read = (texts: Positions) => JSON.parse(texts.toList());
+  return { codes: read(codes), terms: read(terms), designs: read(designs), plans: slim };
 }

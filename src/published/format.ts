@@ -14,6 +14,7 @@ import type { ZipCodeTable } from '../places/zip-codes.ts';
 import type { BenchmarkPlans } from '../plan/declaration.ts';
 import type { MarketDeclaration, Premium } from '../plan/types.ts';
 import type { PackedPlans } from './packed-plans.ts';
+import type { PackedTerms, PriceSteps } from './packed-terms.ts';
 
 /** Increase it when an earlier version would misread a folder. */
 export const folderFormat = 1;
@@ -71,13 +72,16 @@ export type PlanList = readonly {
 /** It does not name its county, so counties with the same plans and rates share a file. */
 export interface CountyFile {
   /** For each plan of a file of terms, the position of its rates. */
-  readonly groups: readonly { readonly terms: FileName<PackedPlans>; readonly rates: readonly number[] }[];
+  readonly groups: readonly { readonly terms: FileName<PackedTerms>; readonly rates: readonly number[] }[];
   readonly rates: readonly (readonly CountyRates[])[];
 }
 
 /** One of a plan's `premiums`. With neither a whole county nor ZIP codes, it only tells when its rating area begins. */
 export interface CountyRates {
-  readonly premium: Omit<Premium, 'counties' | 'zipCodes'>;
+  readonly premium: Omit<Premium, 'counties' | 'zipCodes' | 'prices' | 'tobaccoPrices'> & {
+    readonly prices?: PriceSteps;
+    readonly tobaccoPrices?: PriceSteps;
+  };
   readonly isWhole?: true;
   readonly zipCodes?: string[];
 }

@@ -17,6 +17,7 @@ import {
   toPlacesPart,
 } from './format.ts';
 import { type PackedPlans, pick, unpackPlans } from './packed-plans.ts';
+import { fromSteps, unpackTerms } from './packed-terms.ts';
 
 export class PublishedMarkets implements Markets {
   readonly folder: Folder;
@@ -40,7 +41,9 @@ export class PublishedMarkets implements Markets {
       const file = await this.folder.read(name);
       const rates = file.rates.map((list) => toRates(list.map((each) => toPremium(each, county))));
       const groups = file.groups.map(async (group) => {
-        const plans = await this.#planCards(group.terms);
+        const plans = await this.#once(`terms ${group.terms}`, async () =>
+          unpackTerms(await this.folder.read(group.terms)).map(toPlanCard),
+        );
         return plans.flatMap((plan, at) => toRateCard(plan, county, pick(rates, group.rates[at])) ?? []);
       });
       return (await Promise.all(groups)).flat();
@@ -144,6 +147,8 @@ export class PublishedMarkets implements Markets {
 
 const toPremium = ({ premium, isWhole, zipCodes }: CountyRates, county: string): Premium => ({
   ...premium,
+  prices: fromSteps(premium.prices),
+  tobaccoPrices: fromSteps(premium.tobaccoPrices),
   ...(isWhole && { counties: [county] }),
   ...(zipCodes && { zipCodes: { [county]: zipCodes } }),
 });
