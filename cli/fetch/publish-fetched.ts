@@ -1,5 +1,6 @@
 import type { Reading } from '../import/options.ts';
 import { Edition } from '../publish/edition.ts';
+import { withdrawExamples } from '../publish/from-examples.ts';
 import { addFiles } from '../publish/from-files.ts';
 import { runPublish } from '../publish/run-publish.ts';
 import type { Site } from '../publish/site.ts';
@@ -20,5 +21,7 @@ export async function publishFetched(
     const options = { ...reading, states: files.states, markets: [] };
     code = Math.max(code, await readFetched(files, year, () => addFiles(edition, files.paths, options)));
   }
+  if (site.previous !== undefined && edition.listMarkets().some(({ hasRates }) => hasRates))
+    await withdrawExamples(edition, site.previous);
   return Math.max(code, await runPublish(site, edition, 'keep'));
 }

@@ -19,6 +19,7 @@ export class Edition {
   readonly unplaced: string[] = [];
   readonly #plans = new PlanGroups();
   readonly #declared = new Map<string, MarketName & MarketDeclaration>();
+  readonly #withdrawn = new Set<string>();
 
   constructor(org: string) {
     this.org = org;
@@ -32,6 +33,16 @@ export class Edition {
   declare({ state, planYear }: MarketName, body: MarketDeclaration): void {
     const key = toKey({ state, planYear });
     this.#declared.set(key, { ...this.#declared.get(key), ...body, state, planYear });
+  }
+
+  /** Takes a published market out, with its declarations. */
+  withdraw(market: MarketName): void {
+    this.#withdrawn.add(toKey(market));
+  }
+
+  /** Returns the published markets that are not withdrawn. */
+  keep(markets: readonly MarketEntry[]): MarketEntry[] {
+    return markets.filter((market) => !this.#withdrawn.has(toKey(market)));
   }
 
   get isEmpty(): boolean {

@@ -1,4 +1,5 @@
-import type { ReadFile } from '../../src/published/folder.ts';
+import type { Folder, ReadFile } from '../../src/published/folder.ts';
+import { PublishedMarkets } from '../../src/published/markets.ts';
 import { exampleState, exampleYears, listDeclarations, makeExampleMarket } from '../examples/market.ts';
 import { DataFiles } from './data-files.ts';
 import { Edition } from './edition.ts';
@@ -10,6 +11,17 @@ export function addExamples(edition: Edition): void {
   for (const plan of plans) edition.addPlan(plan);
   for (const planYear of exampleYears)
     edition.declare({ state: exampleState, planYear }, Object.fromEntries(listDeclarations(plans, planYear)));
+}
+
+/** Takes the fictional market out of a folder, so that real plans are not compared with last year's examples. */
+export async function withdrawExamples(edition: Edition, folder: Folder): Promise<void> {
+  const markets = new PublishedMarkets(folder);
+  for (const planYear of exampleYears) {
+    const market = { state: exampleState, planYear };
+    // Publishing replaces a damaged market, or reports it.
+    const plans = await markets.statePlans({ ...market, fips: '48', variant: '01' }).catch(() => []);
+    if (plans.length > 0 && plans.every(({ isFictional }) => isFictional)) edition.withdraw(market);
+  }
 }
 
 /** Publishes the fictional market in memory. */

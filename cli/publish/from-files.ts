@@ -1,6 +1,7 @@
 /** Reads what `import` reads, and refuses what the API would refuse, without a server. */
 import { setImmediate } from 'node:timers/promises';
 import { CliError } from '../../local/cli-error.ts';
+import { unlessAborted } from '../../local/interrupt.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import type { Line } from '../../src/json/lines.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
@@ -65,7 +66,7 @@ export async function addFiles(
     files === undefined
       ? readJson(path, options, intake)
       : readTables(files, edition.org, path, options, intake);
-  const hasFaults = await reading.finally(() => bar.end());
+  const hasFaults = await unlessAborted(options.signal, reading).finally(() => bar.end());
   for (const reason of failures.reasons) console.error(toPrintable(reason));
   if (failed > 0)
     console.error(`${count(failed, files === undefined ? 'line' : 'plan')} failed. See ${failures.path}.`);

@@ -34,7 +34,7 @@ export async function runPublish(site: Site, edition: Edition, others: 'keep' | 
   for (const market of folder.contents.markets)
     if (market.planCount > 0) console.log(await describe(folder, market, findFormer(market)));
   console.log(`Published to ${site.folder}. Anyone who can open that folder can read these plans.`);
-  console.error(`To try it, add --serve, or run ${program} quote --from with that folder.`);
+  console.error(`To try it, run ${program} quote --from with that folder, or upload it to any static host.`);
   // A store may rightly have plans that are not for quotes.
   return unplaced !== undefined && others === 'keep' ? 1 : 0;
 }

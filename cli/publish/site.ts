@@ -3,9 +3,10 @@
  * the new one, wherever a run ends. The previous site's files stay until the next run, for pages that are still open.
  */
 import { existsSync, statSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { CliError } from '../../local/cli-error.ts';
+import { withLock } from '../../local/lock.ts';
 import { Failure } from '../../src/lib/failure.ts';
 import { type Folder, openFolder } from '../../src/published/folder.ts';
 import { manifestPath } from '../../src/published/format.ts';
@@ -33,16 +34,18 @@ export async function openSite(folder: string, signal: AbortSignal): Promise<Sit
     throw new CliError(`${folder} is not a folder. Name the folder to write first, and then the files.`);
   const target = toFolder(folder, signal);
   const files = new DataFiles(target);
-  const page = await readFile(join(folder, 'index.html'), 'utf8').catch(() => undefined);
-  if (page?.includes(pageMark) === false)
+  const readPage = () => readFile(join(folder, 'index.html'), 'utf8').catch(() => undefined);
+  if ((await readPage())?.includes(pageMark) === false)
     throw new CliError(
       `${folder} has an index.html that publish did not write. Name a new folder, or one inside it.`,
     );
   const isPublished = () => existsSync(join(folder, manifestPath));
-  const previous = isPublished() ? await explain(folder, openFolder(target.read)) : undefined;
+  const openPrevious = async () => (isPublished() ? await openFolder(target.read) : undefined);
 
   async function publish(edition: Edition, others: 'keep' | 'remove'): Promise<Folder> {
-    const kept = others === 'keep' ? (previous?.contents.markets ?? []) : [];
+    // Another run may have finished while this one was reading its plans.
+    const [previous, page] = [await openPrevious(), await readPage()];
+    const kept = others === 'keep' ? edition.keep(previous?.contents.markets ?? []) : [];
     if (kept.length > 0 && previous?.manifest.org !== edition.org) {
       throw new CliError(
         `${folder} has the plans of ${previous?.manifest.org}, not of ${edition.org}. Add --org with that organization, or name another folder.`,
@@ -60,11 +63,15 @@ export async function openSite(folder: string, signal: AbortSignal): Promise<Sit
     await keepOnlyScripts(folder, [scripts, findScripts(page ?? '')]);
     return await openFolder(target.read);
   }
+  async function publishAlone(edition: Edition, others: 'keep' | 'remove'): Promise<Folder> {
+    await mkdir(folder, { recursive: true });
+    return await withLock(folder, () => publish(edition, others), signal);
+  }
   return {
     folder,
     isPublished,
-    previous,
-    publish: (edition, others) => explain(folder, publish(edition, others)),
+    previous: await explain(folder, openPrevious()),
+    publish: (edition, others) => explain(folder, publishAlone(edition, others)),
   };
 }
 
