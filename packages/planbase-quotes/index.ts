@@ -1,3 +1,4 @@
+import { copyJson } from '../../src/json/copy.ts';
 import { openFolder } from '../../src/published/folder.ts';
 import { PublishedMarkets } from '../../src/published/markets.ts';
 import {
@@ -67,9 +68,9 @@ function toQuery(request: object | string): string {
   return String(new URLSearchParams(given.map(([name, value]) => [name, String(value)] as [string, string])));
 }
 
-/** A copy through JSON has no undefined properties, and shares nothing with the plans in memory. */
 function toAnswer<Answer>(work: Promise<unknown>): Promise<Answer> {
-  return work.then((answer) => JSON.parse(JSON.stringify(answer)), throwProblem);
+  // The operations return what the contract says.
+  return work.then(copyJson, throwProblem) as Promise<Answer>;
 }
 
 function throwProblem(cause: unknown): never {

@@ -67,7 +67,8 @@ export class ZipCodes {
 
   #readCity(position: number): City {
     const line = this.#lines.slice(position, this.#lines.indexOf('\n', position));
-    const [key = '', name = '', county = ''] = line.split('\t');
-    return { key, name, counties: toCounties(county), size: listZipCodes(line).length };
+    const [key = '', name = '', county = '', zipCodes = ''] = line.split('\t');
+    // Five digits and a space each. Splitting those of a large city took 3% of a quote.
+    return { key, name, counties: toCounties(county), size: Math.ceil(zipCodes.length / 6) };
   }
 }

@@ -1,0 +1,17 @@
+/**
+ * Copies plain data as `JSON.parse(JSON.stringify(value))` would, in a fraction of the time: the copy has no undefined
+ * properties, and shares nothing with the original. Not for objects whose property names come from users.
+ */
+export function copyJson(value: unknown): unknown {
+  // JSON has no negative zero.
+  if (typeof value === 'number') return Number.isFinite(value) ? value + 0 : null;
+  if (typeof value !== 'object' || value === null) return value ?? null;
+  if (Array.isArray(value)) return value.map(copyJson);
+  const copy: Record<string, unknown> = {};
+  for (const name in value) {
+    // The loop has taken the name from this object.
+    const item = value[name as keyof object];
+    if (item !== undefined) copy[name] = copyJson(item);
+  }
+  return copy;
+}
