@@ -1,4 +1,4 @@
-import type { Bench } from './bench.ts';
+import type { Bench, LoneBench } from './bench.ts';
 import { countryBench } from './country.ts';
 import { dayBench } from './day.ts';
 import { failoverBench } from './failover.ts';
@@ -6,13 +6,14 @@ import { federalBench } from './federal.ts';
 import { fetchBench } from './fetch.ts';
 import { functionsBench } from './functions.ts';
 import { growthBench } from './imports.ts';
+import { publishBench } from './publish.ts';
 import { quotesBench } from './quotes.ts';
 import { requestBenches } from './requests.ts';
 import { searchBench } from './search.ts';
 import { stallsBench } from './stalls.ts';
 
 /** All benchmarks, in the order in which they run. */
-export const benches: readonly Bench[] = [
+export const benches: readonly (Bench | LoneBench)[] = [
   ...requestBenches,
   functionsBench,
   failoverBench,
@@ -24,6 +25,7 @@ export const benches: readonly Bench[] = [
   countryBench,
   growthBench,
   fetchBench,
+  publishBench,
 ];
 
 /** Names of earlier versions, and the benchmarks that measure the same today. */

@@ -43,3 +43,10 @@ export interface Bench {
   /** Returns the report. */
   run(place: Place): Promise<string>;
 }
+
+export type LonePlace = Pick<Place, 'devEnv' | 'started'>;
+
+/** A benchmark that needs no instance. */
+export interface LoneBench extends Pick<Bench, 'name' | 'about'> {
+  runAlone(place: LonePlace): Promise<string>;
+}

@@ -8,7 +8,7 @@ import { federal, type StandardPlan } from './federal-market.ts';
 const maxRefusals = 60;
 const age = 40;
 /** At this income, a shopper gets a tax credit, and variant 01 of every plan. */
-const shopper = { planYear: federal.planYear, income: 45_000, people: [{ age }], limit: 200 };
+export const shopper = { planYear: federal.planYear, income: 45_000, people: [{ age }], limit: 200 };
 
 /** A county, and what the files say that the shopper can buy there. */
 export interface CountyMarket {
@@ -54,7 +54,7 @@ export async function untilRight(api: Api, market: CountyMarket): Promise<number
   }
 }
 
-function isRight({ items, subsidy }: Quote, { premiums, benchmark }: CountyMarket): boolean {
+export function isRight({ items, subsidy }: Quote, { premiums, benchmark }: CountyMarket): boolean {
   const quoted = Object.fromEntries(items.map(({ objectId, premium }) => [objectId, premium]));
   // The API rounds to cents.
   return Bun.deepEquals(quoted, premiums) && Math.abs((subsidy?.benchmark ?? 0) - benchmark) < 0.01;

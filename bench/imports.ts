@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Redis } from 'ioredis';
 import { table } from '../local/print.ts';
 import { planNumber, unique } from '../test/support/plans.ts';
-import type { Bench, Place } from './bench.ts';
+import type { Bench, LonePlace, Place } from './bench.ts';
 import { federal } from './federal-market.ts';
 import { openRedis, untilProjected } from './plans.ts';
 
@@ -34,7 +34,7 @@ export const growthBench: Bench = {
 export const toTable = (facts: readonly Fact[]): string =>
   table(facts.map(([name, value, unit]) => [name, value.toFixed(0).padStart(7), unit]));
 
-export async function makeFolder({ started }: Place): Promise<string> {
+export async function makeFolder({ started }: LonePlace): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'planbase-bench-'));
   started.defer(() => rm(folder, { recursive: true }));
   return folder;

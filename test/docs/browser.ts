@@ -1,51 +1,6 @@
-import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { chromium, type Request } from 'playwright-core';
+import { startChromium } from '../support/chromium.ts';
 import { instance } from '../support/planbase.ts';
 
-/**
- * Starts Debian's Chromium. If this process is killed, the browser ends, too, and its profile is deleted with the
- * instance.
- */
-export async function startBrowser() {
-  const executablePath = Bun.which('chromium');
-  if (executablePath === null) throw new Error('There is no chromium: run these tests by ./dev test.');
-  const home = join(instance.folder, 'browser');
-  const context = await chromium.launchPersistentContext(home, {
-    executablePath,
-    // Chromium also writes to the home folder.
-    env: { ...process.env, HOME: home },
-    artifactsDir: home,
-    headless: true,
-    viewport: { width: 1280, height: 1600 },
-    args: [
-      '--no-sandbox', // Required as root.
-      '--disable-gpu',
-      '--disable-quic',
-      '--no-first-run',
-      '--disable-background-networking',
-      '--disable-component-update',
-      '--disable-sync',
-      // Resolve only loopback.
-      '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
-    ],
-  });
-  /** All requests so far, of every page. */
-  const requests: Request[] = [];
-  /** Errors and warnings of all pages, including violations of the content security policy. */
-  const problems: string[] = [];
-  context.on('request', (request) => void requests.push(request));
-  context.on('console', (message) => {
-    if (['error', 'warning'].includes(message.type())) problems.push(`${message.type()}: ${message.text()}`);
-  });
-  context.on('weberror', (error) => problems.push(`thrown: ${error.error().stack}`));
-  return {
-    context,
-    requests,
-    problems,
-    async close() {
-      await context.close();
-      rmSync(home, { recursive: true });
-    },
-  };
-}
+/** Starts a browser whose profile is deleted with the instance, even if this process is killed. */
+export const startBrowser = () => startChromium(join(instance.folder, 'browser'));

@@ -1,5 +1,5 @@
 import { benches, earlierNames } from '../../bench/all.ts';
-import type { Bench } from '../../bench/bench.ts';
+import type { Bench, LoneBench } from '../../bench/bench.ts';
 import { CliError } from '../../local/cli-error.ts';
 import { toEndpoints } from '../../local/endpoints.ts';
 import { type Environment, type Instance, openInstance, replicasVariable } from '../../local/instance.ts';
@@ -48,9 +48,11 @@ export const bench = defineCommand(
     const signal = onInterrupt();
     const begin = performance.now();
     for (const each of benches.filter(({ name }) => chosen.size === 0 || chosen.has(name))) {
-      const benchEnv = { ...env, [replicasVariable]: each.hasReplicas ? '1' : '' };
+      const benchEnv = { ...env, [replicasVariable]: 'hasReplicas' in each ? '1' : '' };
       const own = openInstance('test', benchEnv);
-      const report = await runOnOwnInstance(each, own, benchEnv, { slices, turns }, signal);
+      const report = await ('runAlone' in each
+        ? runWithoutInstance(each, env, signal)
+        : runOnOwnInstance(each, own, benchEnv, { slices, turns }, signal));
       console.log(`\n── ${each.name}: ${each.about}\n${report}\n`);
     }
     console.log(`Done in ${seconds(performance.now() - begin)}.`);
@@ -63,6 +65,15 @@ function parseCount(option: string, text: string): number {
   if (!Number.isInteger(count) || count < 1)
     throw new CliError(`${option} must be a whole number, at least 1.`);
   return count;
+}
+
+async function runWithoutInstance(
+  bench: LoneBench,
+  devEnv: Environment,
+  signal: AbortSignal,
+): Promise<string> {
+  await using started = new AsyncDisposableStack();
+  return await unlessAborted(signal, bench.runAlone({ devEnv, started }));
 }
 
 /** Starts the parts that the benchmark needs, with the roles as in production. Returns its report. */

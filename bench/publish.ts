@@ -1,0 +1,189 @@
+/** Publishes the whole country, and quotes from the folder in each way. */
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { openMarkets } from '../packages/planbase-quotes/index.ts';
+import { startChromium } from '../test/support/chromium.ts';
+import { startStaticHost } from '../test/support/static-host.ts';
+import type { LoneBench, LonePlace } from './bench.ts';
+import { writeFederalFiles } from './federal-files.ts';
+import { federal, listPlans } from './federal-market.ts';
+import { type CountyMarket, isRight, listAreas, shopper } from './federal-quotes.ts';
+import { median, quantile } from './harness/statistics.ts';
+import { type Fact, makeFolder, toTable } from './imports.ts';
+
+const root = join(import.meta.dir, '..');
+const rounds = 15;
+const zipCode = '77004';
+const toHousehold = (round: number) => ({
+  zipCode,
+  income: 70_000 + 500 * round,
+  people: [{ age: 30 + round }, { age: 32 }, { age: 8 }],
+});
+
+export const publishBench: LoneBench = {
+  name: 'publish',
+  about: `./dev publish of ${federal.plans} plans, then quotes from that folder in the page, the command and the package`,
+  async runAlone(place) {
+    const [folder, plans] = [await makeFolder(place), listPlans()];
+    const files = await writeFederalFiles(folder, plans);
+    const site = join(folder, 'country');
+    const texas = await run(place, ['./dev', 'publish', join(folder, 'texas'), ...files, '--state', 'TX']);
+    const country = await run(place, ['./dev', 'publish', site, ...files]);
+    const areas = listAreas(plans);
+    await checkQuotes(site, areas.flat());
+    return toTable([
+      ['publish Texas (aim: 30)', texas.tookMs / 1_000, 's'],
+      ['  CPU', texas.cpuMs / 1_000, 's'],
+      ['publish the country (aim: 120)', country.tookMs / 1_000, 's'],
+      ['  CPU', country.cpuMs / 1_000, 's'],
+      ['  peak memory (aim: 1,024)', country.peakMiB, 'MiB'],
+      ['  quotes checked against the files', areas.flat().length, 'counties'],
+      ...measureFolder(site),
+      ...(await measurePage(place, site, join(folder, 'browser'))),
+      ...(await measureCommand(place, site)),
+      ...(await measurePackage(place, site, join(folder, 'package'))),
+    ]);
+  },
+};
+
+async function run({ devEnv, started }: LonePlace, command: readonly string[]) {
+  const beganMs = performance.now();
+  const child = Bun.spawn([...command], { cwd: root, env: devEnv, stdio: ['ignore', 'pipe', 'pipe'] });
+  started.defer(async () => child.kill());
+  const [code, output, errors] = await Promise.all([child.exited, child.stdout.text(), child.stderr.text()]);
+  const tookMs = performance.now() - beganMs;
+  if (code !== 0) throw new Error(`${command.join(' ')} ended with exit code ${code}: ${errors}`);
+  const usage = child.resourceUsage();
+  return {
+    output,
+    tookMs,
+    cpuMs: Number(usage?.cpuTime.total) / 1e3,
+    peakMiB: (usage?.maxRSS ?? 0) / 2 ** 20,
+  };
+}
+
+async function checkQuotes(site: string, counties: readonly CountyMarket[]): Promise<void> {
+  for (const inState of Map.groupBy(counties, ({ county }) => county.slice(0, 2)).values()) {
+    const markets = await openMarkets(site);
+    for (const market of inState) {
+      if (!isRight(await markets.quote({ ...shopper, county: market.county }), market))
+        throw new Error(`The quote for county ${market.county} differs from the files.`);
+    }
+  }
+}
+
+/** The limits are those of free hosts. */
+function measureFolder(site: string): Fact[] {
+  const sizes = readdirSync(site, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => statSync(join(parentPath, name)).size);
+  return [
+    ['the folder (limit: 20,000)', sizes.length, 'files'],
+    ['  in all (limit: 1,000)', sizes.reduce((sum, size) => sum + size) / 1e6, 'MB'],
+    ['  largest file (limit: 25,600)', Math.max(...sizes) / 1_024, 'KiB'],
+  ];
+}
+
+/** Runs in the page. Changes the household, and resolves when the frame with its premium has been drawn. */
+const timeChange = `(hash, premium) => new Promise((resolve) => {
+  const began = performance.now();
+  const observer = new MutationObserver(() => {
+    if (!document.querySelector('main').textContent.includes(premium)) return;
+    observer.disconnect();
+    requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - began)));
+  });
+  observer.observe(document.body, { subtree: true, childList: true, characterData: true });
+  location.hash = hash;
+})`;
+
+async function measurePage({ started }: LonePlace, site: string, home: string): Promise<Fact[]> {
+  const markets = await openMarkets(site);
+  const toView = async (round: number) => {
+    const household = toHousehold(round);
+    const { subsidy, total } = await markets.quote(household);
+    const ages = household.people.map(({ age }) => `age=${age}`).join('&');
+    const credit = subsidy?.credit?.toLocaleString('en-US', { style: 'currency', currency: 'USD' }) ?? '';
+    return { hash: `#zipCode=${zipCode}&${ages}&income=${household.income}`, credit, total };
+  };
+  const host = startStaticHost(site);
+  started.defer(host.stop);
+  const browser = await startChromium(home);
+  try {
+    const page = await browser.context.newPage();
+    const first = await toView(0);
+    await page.goto(host.url + first.hash);
+    await page.getByText(first.credit).first().waitFor();
+    await page.waitForLoadState('networkidle');
+    const toKb = async (isData: boolean) => {
+      const files = host.visits.flatMap(({ file }) => (file?.includes('/data/') === isData ? file : []));
+      const packed = await Promise.all(files.map(async (file) => Bun.gzipSync(await Bun.file(file).bytes())));
+      return packed.reduce((sum, { length }) => sum + length, 0) / 1_000;
+    };
+    const [dataKb, pageKb] = [await toKb(true), await toKb(false)];
+
+    await (await browser.context.newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
+    const tookMs: number[] = [];
+    for (let round = 1; round <= rounds; round++) {
+      const { hash, credit } = await toView(round);
+      tookMs.push(await page.evaluate<number>(`(${timeChange})('${hash}', '${credit}')`));
+    }
+    return [
+      [`downloaded for the first results, ${first.total} plans, gzipped (aim: 250)`, dataKb + pageKb, 'KB'],
+      ['  of which the page', pageKb, 'KB'],
+      ['a changed household in the page, CPU slowed 4 times, p50 (aim: 100)', median(tookMs), 'ms'],
+      ['  fastest', quantile(tookMs, 0), 'ms'],
+      ['  slowest', quantile(tookMs, 1), 'ms'],
+    ];
+  } finally {
+    await browser.close();
+  }
+}
+
+async function measureCommand(place: LonePlace, site: string): Promise<Fact[]> {
+  const command = [
+    './dev',
+    'quote',
+    '--from',
+    site,
+    '--zip',
+    zipCode,
+    '--age',
+    '30,32,8',
+    '--income',
+    '70000',
+  ];
+  const runs = [];
+  for (let round = 0; round < rounds; round++) runs.push(await run(place, command));
+  return [
+    ['./dev quote --from, p50 (aim: 500)', median(runs.map(({ tookMs }) => tookMs)), 'ms'],
+    ['  CPU', median(runs.map(({ cpuMs }) => cpuMs)), 'ms'],
+  ];
+}
+
+/** Prints the quotes per second of CPU time, which includes the threads that compile and collect garbage. */
+const countQuotes = `
+  const [entry, site, households] = process.argv.slice(1);
+  const markets = await (await import(entry)).openMarkets(site);
+  const quoteAll = async (times) => {
+    const requests = JSON.parse(households);
+    for (let at = 0; at < times; at++) await markets.quote(requests[at % requests.length]);
+  };
+  await quoteAll(3000);
+  const before = process.cpuUsage();
+  await quoteAll(6000);
+  const { user, system } = process.cpuUsage(before);
+  console.log(6000e6 / (user + system));`;
+
+async function measurePackage(place: LonePlace, site: string, out: string): Promise<Fact[]> {
+  await run(place, [process.execPath, 'packages/planbase-quotes/build.ts', out]);
+  await Bun.write(join(out, 'package.json'), '{ "type": "module" }');
+  const households = JSON.stringify(Array.from({ length: rounds }, (_, round) => toHousehold(round)));
+  const count = async (...runtime: string[]) =>
+    Number(
+      (await run(place, [...runtime, '-e', countQuotes, join(out, 'index.js'), site, households])).output,
+    );
+  return [
+    ['the package on Node.js, one core (aim: 3,000)', await count('node', '--input-type=module'), 'quotes/s'],
+    ['  on Bun', await count(process.execPath), 'quotes/s'],
+  ];
+}
