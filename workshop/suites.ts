@@ -62,6 +62,7 @@ export const suites: readonly Suite[] = [
   command('generated', 30, ['bun', 'generator/main.ts', 'generate', '--check']),
   tests('contract', 60, ['test/contract'], { tools: [oasdiff] }),
   tests('unit', 120, ['src', 'generator', 'local', 'cli', 'workshop', 'load'], { tools: [jsonSchemaSuite] }),
+  tests('published', 60, ['test/published'], { programs: ['chromium'] }),
   tests('model', 240, ['model'], { long: true }),
   // It starts its own Redis, which is installed with the other engines.
   onEngines('store', 60, { lane: 'background', isRepeated: true }),
@@ -88,6 +89,7 @@ export const suites: readonly Suite[] = [
   onEngines('extremes', 120, { lane: 'instance' }),
   onEngines('docs', 60, { lane: 'instance', programs: ['chromium'] }),
   onEngines('explorer', 60, { lane: 'instance', programs: ['chromium'], long: true }),
+  onEngines('same-answers', 60, { lane: 'instance', programs: ['chromium'] }),
   onEngines('clients', 60, { lane: 'instance', programs: ['jq', 'python3'] }),
   {
     ...onEngines('released-clients', 240, {

@@ -1,9 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'bun:test';
-import { chmodSync, cpSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { variables } from '../../local/endpoints.ts';
 import { elasticsearchHome } from '../../local/engines/elasticsearch-home.ts';
 import { openInstance } from '../../local/instance.ts';
+import { makeMarketFiles } from '../fixtures/market-files.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
 
@@ -57,6 +58,23 @@ describe.each([
   });
   afterAll(async () => {
     await planbase('down', '--purge');
+  });
+
+  test('quotes and publishes without installing or starting an engine', async () => {
+    const empty = join(home, 'no-data');
+    const alone = (...args: readonly string[]) =>
+      run(home, 'env', `XDG_DATA_HOME=${empty}`, 'npx', 'planbase', ...args);
+    const household = ['--zip', '77004', '--age', '40', '--income', '30000'];
+    const examples = await alone('quote', ...household);
+    expect(examples).toMatchObject({ code: 0, output: expect.stringContaining('Bayou Lantern Silver') });
+
+    const files = makeMarketFiles([400, 450]);
+    for (const [file, text] of Object.entries(files)) writeFileSync(join(home, file), text);
+    expect(await alone('publish', 'site', ...Object.keys(files))).toMatchObject({ code: 0 });
+    expect(readdirSync(join(home, 'site')).sort()).toEqual(['data', 'index.html', 'page', 'planbase.json']);
+    const { output } = await alone('quote', '--from', 'site', '--json', ...household);
+    expect(JSON.parse(output)).toMatchObject({ total: 2, subsidy: { benchmark: 450 } });
+    expect(existsSync(empty)).toBe(false);
   });
 
   test('starts everything, finds a plan, restores it from a backup, and leaves nothing behind', async () => {

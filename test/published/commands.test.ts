@@ -1,0 +1,182 @@
+import { expect, setDefaultTimeout, test } from 'bun:test';
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { zipSync } from 'fflate';
+import { FileServer } from '../../cli/fetch/file-server.fixture.ts';
+import { openMarkets } from '../../packages/planbase-quotes/index.ts';
+import { makeMarketFiles } from '../fixtures/market-files.ts';
+import { atEnd, makeFolder } from '../support/at-end.ts';
+import { readEnd } from '../support/command.ts';
+import { startStaticHost } from '../support/static-host.ts';
+import { makePlan, planbase, publish, readAll, start } from './support.ts';
+
+setDefaultTimeout(60_000);
+
+const has = expect.stringContaining;
+const household = { zipCode: '77004', income: 30_000, people: [{ age: 40 }] };
+const quote = async (folder: string, more = {}) =>
+  (await openMarkets(join(folder, 'site'))).quote({ ...household, ...more });
+const toLines = (plans: readonly object[]) => plans.map((plan) => `${JSON.stringify(plan)}\n`).join('');
+
+const benefits = [
+  'PlanId,BenefitName,IsCovered,CopayInnTier1,CoinsInnTier1',
+  ...[1, 2].map((at) => `99901TX001000${at}-01,Specialist Visit,Covered,$30.00,Not Applicable`),
+].join('\n');
+
+function withFiles(files: Record<string, string>) {
+  const folder = makeFolder();
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  return { folder, names: Object.keys(files) };
+}
+
+test('CMS files are a whole market, and a part of them cannot replace it', async () => {
+  const { folder, names } = withFiles(makeMarketFiles([400, 450, 500]));
+  expect(await planbase(folder, ['publish', 'site', ...names])).toMatchObject({
+    code: 0,
+    output: expect.stringMatching(/^TX 2027: 3 plan variants in 1 county\.\n.*Anyone who can open/),
+    errors: has('Declared for TX 2027: the whole market has 3 silver plans'),
+  });
+  writeFileSync(join(folder, 'benefits.csv'), benefits);
+  const partial = await planbase(folder, ['publish', 'site', 'plans.csv', 'benefits.csv']);
+  expect(partial).toMatchObject({ code: 1, errors: has('Nothing was published') });
+  expect(await quote(folder)).toMatchObject({ total: 3, subsidy: { benchmark: 450 } });
+});
+
+test('an unreadable rate is named with its place, and with --strict nothing is published', async () => {
+  const { folder, names } = withFiles(makeMarketFiles([400, 'much', 500]));
+  const isNamed = { code: 1, errors: expect.stringMatching(/rates\.csv.*\b3\b.*much/) };
+  expect(await planbase(folder, ['publish', 'site', ...names, '--strict'])).toMatchObject(isNamed);
+  expect(existsSync(join(folder, 'site'))).toBe(false);
+  expect(await planbase(folder, ['publish', 'site', ...names])).toMatchObject(isNamed);
+  expect((await quote(folder)).subsidy.credit).toBeUndefined();
+});
+
+test('JSON plans get the checks of the API, and a tax credit only as a whole market', async () => {
+  const plans = [makePlan(1, 400), makePlan(2, 450)];
+  const { folder } = withFiles({ 'plans.json': JSON.stringify(plans, null, 2) });
+  const refused = [
+    makePlan(3, 1, { planType: 7 }),
+    makePlan(1, 410),
+    JSON.parse(toLines(plans.slice(1)).replaceAll('example.com', 'other.example')),
+  ];
+  const piped = await planbase(folder, ['publish', 'site', '-'], toLines([...plans, ...refused]));
+  expect(piped).toMatchObject({
+    code: 1,
+    output: has('2 plan variants in 1 county. Quotes have no tax credit'),
+  });
+  for (const reason of ['planType', 'An earlier line', 'belongs to other.example', '3 lines failed'])
+    expect(piped.errors).toContain(reason);
+  expect((await planbase(folder, ['publish', 'site', 'plans.json', '--whole-market'])).code).toBe(0);
+  expect((await quote(folder)).subsidy.benchmark).toBe(450);
+});
+
+test('Ctrl-C ends a run that waits for input, and changes nothing', async () => {
+  const folder = makeFolder();
+  await publish(folder, [makePlan(1, 400)]);
+  const before = readAll(folder);
+  const child = Bun.spawn([process.execPath, 'cli/main.ts', 'publish', folder, '-'], {
+    stdio: ['pipe', 'pipe', 'pipe'],
+  });
+  atEnd(() => child.kill('SIGKILL'));
+  // More than a pipe holds, so the command is reading when this has been written.
+  child.stdin.write(toLines([makePlan(1, 500)]) + '\n'.repeat(2 ** 20));
+  await child.stdin.flush();
+  child.kill('SIGINT');
+  expect(await readEnd(child)).toMatchObject({ code: 130, errors: has('Interrupted.') });
+  expect(readAll(folder)).toEqual(before);
+});
+
+test('--serve shows the site until Ctrl-C', async () => {
+  const child = start(makeFolder(), ['publish', 'site', '--examples', '--serve']);
+  atEnd(() => child.kill('SIGKILL'));
+  let output = '';
+  for await (const text of child.stdout
+    .pipeThrough(new TextDecoderStream())
+    .values({ preventCancel: true })) {
+    output += text;
+    if (output.includes('Ctrl-C')) break;
+  }
+  const [url] = /http:\S+\//.exec(output);
+  expect((await (await openMarkets(url)).quote(household)).total).toBe(9);
+  child.kill('SIGINT');
+  expect(await child.exited).toBe(0);
+});
+
+test('fetch --publish needs no server, and takes the examples out', async () => {
+  const [folder, server, files] = [makeFolder(), await FileServer.start(), makeMarketFiles([400, 450])];
+  for (const [name, text] of Object.entries({
+    'plan-attributes-puf': files['plans.csv'],
+    'rate-puf': files['rates.csv'],
+    'service-area-puf': files['service-areas.csv'],
+    'benefits-and-cost-sharing-puf': benefits,
+    individual_market_medical:
+      'State Code,FIPS County Code,Plan ID (Standard Component),Rating Area\nTX,48201,99901TX0010001,Rating Area 10',
+  }))
+    server.publish(`${name}.zip`, zipSync({ 'file.csv': Buffer.from(text) }));
+  server.publish(
+    'tab20_zcta520_county20_natl.txt',
+    'GEOID_ZCTA5_20|GEOID_COUNTY_20|AREALAND_PART\n77004|48201|1000\n',
+  );
+  await planbase(folder, ['publish', 'site', '--examples']);
+  const from = ['--base-url', server.url, '--folder', 'downloads'];
+  const fetched = await planbase(folder, ['fetch', '2027', '--state', 'TX', '--publish', 'site', ...from]);
+  expect(fetched).toMatchObject({ code: 0, output: has('TX 2027: 2 plan variants') });
+  const { subsidy, previousPlans } = await quote(folder, { include: ['previousPlans'] });
+  expect([subsidy.benchmark, previousPlans]).toEqual([450, []]);
+});
+
+test('census --from quotes an employer from a URL', async () => {
+  const folder = makeFolder();
+  await planbase(folder, ['publish', 'site', '--examples']);
+  const host = startStaticHost(join(folder, 'site'));
+  atEnd(host.stop);
+  const census = join(import.meta.dir, '../../examples/census.csv');
+  const terms = ['--effective', '2027-01-01', '--zip', '77002', '--out', 'quote.xlsx'];
+  const ran = await planbase(folder, ['census', census, ...terms, '--from', host.url]);
+  expect(ran).toMatchObject({
+    code: 0,
+    output: has('Lowest premium of 4: Paper Armadillo Business Bronze HSA'),
+  });
+  expect(existsSync(join(folder, 'quote.xlsx'))).toBe(true);
+});
+
+test('a quote fits 100 columns with any names and amounts, and says where its plans are from', async () => {
+  const folder = makeFolder();
+  const names = ['Long name '.repeat(90), '保险'.repeat(60), 'Reversed \u202e and \u009b31m colored'];
+  await publish(
+    folder,
+    names.map((planName, at) => makePlan(at, 10 ** (2 + at), { planName, planType: 'A long type' })),
+  );
+  const { code, output } = await planbase('/', [
+    'quote',
+    '--from',
+    folder,
+    '--zip',
+    '77004',
+    '--age',
+    '40,42',
+  ]);
+  expect(code).toBe(0);
+  expect(Math.max(...output.split('\n').map((line) => Bun.stringWidth(line)))).toBeLessThanOrEqual(100);
+  expect(output).toContain(`The plans are from ${folder}, as of`);
+  expect(output).toMatch(/^Long name .*… +Silver +A lo… +\$200\.00/m);
+  expect(output).toContain('$20,000.00');
+  expect(output).not.toMatch(/[\u202e\u009b]/);
+});
+
+const site = makeFolder();
+await publish(site, [makePlan(1, 400)]);
+
+test.each([
+  [['--zip', '77004'], '', 2, "Give each person's age"],
+  [['--zip', '77004', '--age', '400', '--from', '.'], '', 1, 'people/0/age must'],
+  [['--zip', '00000', '--age', '40', '--from', '.'], '', 1, 'This ZIP code is unknown'],
+  [['--zip', '77004', '--age', '40', '--from', 'nowhere'], '', 1, 'Check that plans are published there.'],
+  [['--request', '-'], '{"people":', 1, 'The request is not valid JSON'],
+])('quote %j %s exits with %d: %s', async (args, input, code, message) => {
+  expect(await planbase(site, ['quote', ...args], input)).toMatchObject({
+    code,
+    output: '',
+    errors: has(message),
+  });
+});

@@ -1,0 +1,130 @@
+/** The plan finder in a published folder, on a plain file server. Each test continues on the page of the previous one. */
+import { expect, setDefaultTimeout, test } from 'bun:test';
+import { truncateSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { listDeclarations, makeExampleMarket } from '../../cli/examples/market.ts';
+import { openMarkets } from '../../packages/planbase-quotes/index.ts';
+import { atEnd, makeFolder } from '../support/at-end.ts';
+import { startChromium } from '../support/chromium.ts';
+import { startStaticHost } from '../support/static-host.ts';
+import { org, publish, readAll } from './support.ts';
+
+setDefaultTimeout(60_000);
+
+const markup = '<img src=x onerror=alert(1)></script><b>Silver</b>';
+const plans = makeExampleMarket(org).map((plan) =>
+  plan.planName === 'Bayou Lantern Silver' ? { ...plan, planName: markup } : plan,
+);
+const declare = (planYear: number) => ({
+  state: 'TX',
+  planYear,
+  ...Object.fromEntries(listDeclarations(plans, planYear)),
+});
+const folder = makeFolder();
+const { contents } = await publish(folder, plans, [declare(2026), declare(2027)]);
+const markets = await openMarkets(folder);
+const host = startStaticHost(folder);
+atEnd(host.stop);
+const browser = await startChromium(join(makeFolder(), 'browser'));
+atEnd(browser.close);
+const page = await browser.context.newPage();
+page.setDefaultTimeout(20_000);
+
+const household = { zipCode: '77004', income: 28_123, people: [{ age: 52 }] };
+const inLink = 'zipCode=77004&age=52&income=28123';
+const { subsidy, items } = await markets.quote(household);
+const [marked, other] = [markup, 'Tin Windmill Silver'].map((name) =>
+  items.find(({ planName }) => planName === name),
+);
+const dollars = (amount: number) => amount.toLocaleString('en-US', { style: 'currency', currency: 'USD' });
+
+/** Waits until the view has all of these, and checks that no name has become markup. */
+async function expectShown(...parts: readonly (string | number)[]) {
+  const main = page.getByRole('main');
+  for (const part of parts)
+    await main.filter({ hasText: typeof part === 'number' ? dollars(part) : part }).waitFor();
+  expect(await main.locator('img[src=x], b:text-is("Silver")').count()).toBe(0);
+}
+
+test('the finder quotes a household, and shows the date and the credits', async () => {
+  await page.goto(host.url);
+  await page.getByLabel('ZIP code').fill('77004');
+  await page.getByLabel('Your age').fill('52');
+  await page.getByLabel('household income').first().pressSequentially('28123\n');
+  await expectShown('Harris County', subsidy.credit, markup, marked.netPremium, other.netPremium);
+  const date = new Date(markets.date).toLocaleDateString('en-US', { dateStyle: 'long', timeZone: 'UTC' });
+  await page.getByText(new RegExp(`${date}.*GeoNames`)).waitFor();
+});
+
+test('a plan has its page, also after a reload', async () => {
+  await page.getByRole('link', { name: markup }).first().click();
+  await page.getByRole('heading', { level: 1, name: markup }).waitFor();
+  await page.reload();
+  await expectShown(markup, marked.netPremium, 'Primary care visit');
+});
+
+test('plans are compared', async () => {
+  await page.goto(`${host.url}#${inLink}&view=compare&plan=${marked.objectId}&plan=${other.objectId}`);
+  await page.getByRole('columnheader', { name: other.planName }).first().waitFor();
+  await expectShown(markup, marked.netPremium, other.netPremium, 'Primary care visit');
+});
+
+test('a renewal follows the crosswalk', async () => {
+  const currentPlan = `${org}:98103TX0010009:2026`;
+  const { renewal } = await markets.quote({ ...household, currentPlan });
+  await page.goto(`${host.url}#${inLink}&currentPlan=${currentPlan}`);
+  await expectShown('replaces Tin Windmill Silver Classic', renewal.previous.netPremium, renewal.netPremium);
+});
+
+test('an employer gets a quote and its workbook', async () => {
+  await page.getByRole('link', { name: 'Employers' }).click();
+  await page.getByLabel('Choose a census').setInputFiles('examples/census.csv');
+  await page.getByLabel('Effective date').fill('2027-07-01');
+  await page.getByLabel('Employer’s ZIP code').fill('77002');
+  await page.getByRole('button', { name: 'Get quote' }).click();
+  await expectShown('4 small-group plans in Harris County, TX');
+  const pressed = page.getByRole('button', { name: 'Download (.xlsx)' }).click();
+  const [file] = await Promise.all([page.waitForEvent('download'), pressed]);
+  expect(file.suggestedFilename()).toEndWith('.xlsx');
+});
+
+test('plans are ranked in their rating areas', async () => {
+  await page.goto(`${host.url}#view=position`);
+  await page.getByLabel('Insurer').selectOption('Tin Windmill (fictional)');
+  await expectShown('1 silver plan from Tin Windmill', 678.25, 645.95);
+});
+
+test('every request was for a file of the folder, and told nothing about anyone', () => {
+  const files = new Set(['', ...Object.keys(readAll(folder))].map((path) => host.url + path));
+  const sent = [...host.visits.map(({ url }) => url), ...browser.requests.map((request) => request.url())];
+  expect(sent.filter((url) => !files.has(url) && !url.startsWith('blob:'))).toEqual([]);
+  expect(host.visits.length).toBeGreaterThan(20);
+  for (const { method, url, headers, body } of host.visits) {
+    expect({ method, body, referer: headers.referer, cookie: headers.cookie }).toEqual({
+      method: 'GET',
+      body: '',
+    });
+    // The names of scripts are the same for everyone.
+    if (!url.endsWith('.js')) expect(new URL(url).pathname).not.toMatch(/\d/);
+    expect(JSON.stringify({ ...headers, host: '', origin: '' })).not.toMatch(/7700[24]|28,?123|\b52\b/);
+  }
+  expect(browser.problems).toEqual([]);
+});
+
+test('a link of a released version opens, and loses its query', async () => {
+  await page.goto(`${host.url}index.html?county=48201&age=52#income=28123`);
+  await expectShown(marked.netPremium);
+  expect(new URL(page.url()).search).toBe('');
+});
+
+test('a truncated file gives an error instead of plans', async () => {
+  const path = join(folder, `data/${contents.markets[0].index}.json`);
+  truncateSync(path, 100);
+  await page.reload();
+  await page
+    .getByRole('alert')
+    .filter({ hasText: `${basename(path)} is damaged` })
+    .first()
+    .waitFor();
+  expect(await page.getByText(other.planName).count()).toBe(0);
+});

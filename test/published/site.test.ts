@@ -1,0 +1,214 @@
+import { expect, setDefaultTimeout, setSystemTime, test } from 'bun:test';
+import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { makeExampleMarket } from '../../cli/examples/market.ts';
+import { serveFolder } from '../../cli/publish/serve.ts';
+import { openSite } from '../../cli/publish/site.ts';
+import { openMarkets } from '../../packages/planbase-quotes/index.ts';
+import { createPublishedApi } from '../../src/published/fetch.ts';
+import { openFolder } from '../../src/published/folder.ts';
+import { PublishedMarkets } from '../../src/published/markets.ts';
+import { readFrom } from '../../src/published/read-source.ts';
+import { atEnd, makeFolder } from '../support/at-end.ts';
+import { counties, makePlan, org, publish, readAll, toEdition } from './support.ts';
+
+setDefaultTimeout(60_000);
+
+const texas = (price: number) => [makePlan(1, price), makePlan(2, price + 50)];
+const oklahoma = [makePlan(1, 300, { state: 'OK' })];
+const { signal } = new AbortController();
+
+async function listPremiums(source, county = counties.TX, planYear = 2027) {
+  const markets = typeof source === 'string' ? await openMarkets(source) : source;
+  const { items } = await markets.quote({ county, planYear, people: [{ age: 40 }] });
+  return items.map(({ premium }) => premium);
+}
+
+function write(folder: string, files: Record<string, string>) {
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+}
+
+test('the same plans give identical files, in any order and on a later day', async () => {
+  const [first, second] = [makeFolder(), makeFolder()];
+  atEnd(() => setSystemTime());
+  setSystemTime(new Date('2026-11-01T12:00Z'));
+  await publish(first, [...texas(400), ...oklahoma]);
+  await publish(second, [...texas(400), ...oklahoma].reverse());
+  setSystemTime(new Date('2026-11-05T12:00Z'));
+  await publish(second, texas(400));
+  expect(readAll(second)).toEqual(readAll(first));
+  expect((await publish(second, texas(410))).manifest.date).toBe('2026-11-05');
+});
+
+test('a run replaces its states and years, and keeps the others', async () => {
+  const folder = makeFolder();
+  await publish(folder, [...texas(400), ...oklahoma, makePlan(1, 350, { planYear: 2026 })]);
+  await publish(folder, [makePlan(3, 500)]);
+  expect(await listPremiums(folder)).toEqual([500]);
+  expect(await listPremiums(folder, counties.TX, 2026)).toEqual([350]);
+  expect(await listPremiums(folder, counties.OK)).toEqual([300]);
+});
+
+test('two runs at once both keep their states', async () => {
+  const folder = makeFolder();
+  const sites = [await openSite(folder, signal), await openSite(folder, signal)];
+  await Promise.all([texas(400), oklahoma].map((plans, at) => sites[at].publish(toEdition(plans), 'keep')));
+  expect([await listPremiums(folder), await listPremiums(folder, counties.OK)]).toEqual([[400, 450], [300]]);
+});
+
+test('an open page survives one update, and its files go with the next', async () => {
+  const folder = makeFolder();
+  await publish(folder, texas(400));
+  const [early, late] = [await openMarkets(folder), await openMarkets(folder)];
+  await publish(folder, texas(500));
+  expect(await listPremiums(early)).toEqual([400, 450]);
+  await publish(folder, texas(600));
+  await expect(listPremiums(late)).rejects.toThrow('If the plans were updated, open them again.');
+});
+
+test('files that it did not write stay, even with names like its own', async () => {
+  const folder = makeFolder();
+  const name = 'a'.repeat(20);
+  const foreign = {
+    CNAME: 'a',
+    'data/notes.json': '1',
+    [`data/${name}.json`]: '2',
+    [`page/${name}/x.js`]: '3',
+  };
+  write(folder, foreign);
+  for (const price of [400, 500, 600]) await publish(folder, texas(price));
+  expect(readAll(folder)).toMatchObject(foreign);
+});
+
+test.each([
+  ['index.html', 'has an index.html that publish did not write'],
+  ['planbase.json', 'planbase.json is damaged'],
+])("somebody else's %s is not overwritten", async (path, message) => {
+  const folder = makeFolder();
+  write(folder, { [path]: '{}' });
+  expect(await publish(folder, texas(400)).catch(String)).toContain(message);
+  expect(readAll(folder)).toEqual({ [path]: '{}' });
+});
+
+test('whichever write a run is interrupted at, the previous site is whole', async () => {
+  const folder = makeFolder();
+  await publish(folder, texas(400));
+  const paths = Object.keys(readAll(folder)).map((path) => join(folder, path));
+  const listChangeTimes = () => paths.map((path) => statSync(path).ctimeMs).join();
+  const before = listChangeTimes();
+  // Each write asks the signal first, so this sees every state in which a run can end.
+  const states: boolean[] = [];
+  const watching = new AbortController().signal;
+  watching.throwIfAborted = () => void states.push(listChangeTimes() === before);
+  await publish(folder, texas(500), [], watching);
+  expect(states.length).toBeGreaterThan(100);
+  expect(states).not.toContain(false);
+
+  let left = states.length;
+  watching.throwIfAborted = () => {
+    if (--left === 0) throw new Error('Interrupted at the last write.');
+  };
+  expect(await publish(folder, texas(600), [], watching).catch(String)).toContain('Interrupted');
+  expect(await listPremiums(folder)).toEqual([500, 550]);
+  await publish(folder, texas(600));
+  expect(await listPremiums(folder)).toEqual([600, 650]);
+});
+
+test('every file of a renewal gives an error when it is truncated, altered or missing, and works once it is back', async () => {
+  const folder = makeFolder();
+  const last = makePlan(1, 350, { planYear: 2026 });
+  const crosswalk = [{ from: '11111TX0010001', to: '11111TX0010002' }];
+  await publish(folder, [...texas(400), last], [{ state: 'TX', planYear: 2027, crosswalk }]);
+  const body = JSON.stringify({ zipCode: '77004', people: [{ age: 40 }], currentPlan: last.objectId });
+  const ask = async (api) =>
+    (await api.fetch(new Request('published:/v1/quotes', { method: 'POST', body }))).json();
+  const paths: string[] = [];
+  const whole = await ask(createPublishedApi((path) => readFrom(folder)(paths[paths.push(path) - 1])));
+  expect(whole.renewal.netPremium).toBe(450);
+  expect(paths).toHaveLength(10);
+
+  for (const path of paths) {
+    const text = readFileSync(join(folder, path), 'utf8');
+    const altered = path.startsWith('data/') ? `${text} ` : '[]';
+    for (const damaged of [text.slice(0, text.length / 2), '', altered, undefined]) {
+      if (damaged === undefined) rmSync(join(folder, path));
+      else write(folder, { [path]: damaged });
+      const api = createPublishedApi(readFrom(folder));
+      expect(await ask(api)).toMatchObject({ status: 503, detail: expect.stringContaining(path) });
+      write(folder, { [path]: text });
+      expect(await ask(api)).toEqual(whole);
+    }
+  }
+});
+
+test('damage in a kept state stops a run, and publishing that state again repairs it', async () => {
+  const folder = makeFolder();
+  const { contents } = await publish(folder, texas(400));
+  write(folder, { [`data/${contents.markets[0].index}.json`]: '{' });
+  expect(await publish(folder, oklahoma).catch(String)).toContain('is damaged');
+  await publish(folder, texas(400));
+  expect(await listPremiums(folder)).toEqual([400, 450]);
+});
+
+test('no plan ID, manifest or URL names a path outside the folder', async () => {
+  const parent = makeFolder();
+  const folder = join(parent, 'site');
+  const plan = makePlan(1, 400, { objectId: '../../outside', issuer: '../outside', planName: '/outside' });
+  const { manifest } = await publish(folder, [plan]);
+  const written = /^site\/(index\.html|planbase\.json|data\/[a-z]{20}\.json|page\/[a-z]{20}\/[\w.-]+)$/;
+  expect(Object.keys(readAll(parent)).filter((path) => !written.test(path))).toEqual([]);
+  const markets = new PublishedMarkets(await openFolder(readFrom(folder)));
+  expect(await markets.findPlans([plan.objectId, '../planbase'])).toEqual([plan]);
+
+  write(parent, { 'outside.json': '{"markets":[],"places":{}}', 'site/private.txt': 'private' });
+  using server = serveFolder(folder);
+  const toStatus = async (path: string) => (await fetch(`${server.url}${path}`)).status;
+  const paths = ['', 'planbase.json', 'private.txt', 'data/..%2F..%2Foutside.json'];
+  expect(await Promise.all(paths.map(toStatus))).toEqual([200, 200, 404, 404]);
+
+  write(folder, { 'planbase.json': JSON.stringify({ ...manifest, contents: '../../outside' }) });
+  await expect(openMarkets(folder)).rejects.toThrow('planbase.json is damaged');
+});
+
+test('whole plans come back as they were published', async () => {
+  const { benefits, premiums, ...bare } = makePlan(1, 400);
+  const inTwoStates = [{ ratingArea: 1, counties: Object.values(counties), prices: { 0: 1 } }];
+  const plans = [...makeExampleMarket(org), bare, makePlan(2, 1, { premiums: inTwoStates, benefits: [] })];
+  const markets = new PublishedMarkets(await publish(makeFolder(), plans));
+  for (const plan of plans) expect(await markets.findPlans([plan.objectId])).toEqual([plan]);
+});
+
+test('a folder of a newer format is neither read nor changed', async () => {
+  const folder = makeFolder();
+  write(folder, { 'planbase.json': JSON.stringify({ format: 999, org }) });
+  await expect(openMarkets(folder)).rejects.toThrow('format 999');
+  expect(await publish(folder, texas(400)).catch(String)).toContain('format 999');
+});
+
+test('a folder of format 1 opens whole, and takes another state', async () => {
+  const folder = makeFolder();
+  const { files, plans } = JSON.parse(
+    Buffer.from(Bun.gunzipSync(readFileSync('test/published/folders/1.json.gz'))),
+  );
+  write(folder, files);
+  async function expectWhole() {
+    const markets = await openMarkets(folder);
+    const renew = (zipCode: string) =>
+      markets.quote({ zipCode, income: 30_000, people: [{ age: 40 }], currentPlan: plans[0].objectId });
+    const [inside, outside] = [await renew('77004'), await renew('77339')];
+    expect(inside).toMatchObject({
+      total: 3,
+      subsidy: { benchmark: 400 },
+      renewal: { netPremium: expect.any(Number), objectId: plans[2].objectId },
+    });
+    expect(outside).toMatchObject({ county: counties.TX, total: 2, subsidy: { benchmark: 450 } });
+    const published = new PublishedMarkets(await openFolder(readFrom(folder)));
+    for (const plan of plans) expect(await published.findPlans([plan.objectId])).toEqual([plan]);
+  }
+  await expectWhole();
+  await publish(folder, oklahoma);
+  await expectWhole();
+});

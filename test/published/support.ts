@@ -1,0 +1,66 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { makeExampleMarket } from '../../cli/examples/market.ts';
+import { Edition } from '../../cli/publish/edition.ts';
+import { openSite } from '../../cli/publish/site.ts';
+import { readEnd } from '../support/command.ts';
+
+export const org = 'example.com';
+const [template] = makeExampleMarket(org).filter(({ objectId }) =>
+  objectId.endsWith('98101TX0010003-01:2027'),
+);
+export const counties = { TX: '48201', OK: '40109' };
+
+/** A silver plan with one price for all ages. */
+export function makePlan(number: number, price: number, { state = 'TX', planYear = 2027, ...more } = {}) {
+  const objectId = `${org}:11111${state}001000${number}-01:${planYear}`;
+  const { validFrom, validTo, ...plan } = JSON.parse(
+    JSON.stringify(template).replaceAll(template.objectId, objectId),
+  );
+  const premiums = [{ ratingArea: 1, counties: [counties[state]], prices: { 0: price } }];
+  return {
+    ...plan,
+    planName: `Plan ${number}`,
+    state,
+    planYear,
+    attributes: {},
+    ehbShare: 1,
+    premiums,
+    ...more,
+  };
+}
+
+export function toEdition(plans, declarations = []) {
+  const edition = new Edition(org);
+  for (const plan of plans) edition.addPlan(plan);
+  for (const { state, planYear, ...body } of declarations) edition.declare({ state, planYear }, body);
+  return edition;
+}
+
+export async function publish(
+  folder: string,
+  plans,
+  declarations = [],
+  signal = new AbortController().signal,
+) {
+  return await (await openSite(folder, signal)).publish(toEdition(plans, declarations), 'keep');
+}
+
+/** Returns the text of each file by its path in the folder. */
+export function readAll(folder: string): Record<string, string> {
+  const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => join(parentPath, name));
+  return Object.fromEntries(paths.map((path) => [relative(folder, path), readFileSync(path, 'utf8')]));
+}
+
+/** Starts `planbase` in a folder. */
+export function start(folder: string, args: readonly string[], input = '') {
+  return Bun.spawn([process.execPath, 'cli/main.ts', ...args], {
+    env: { ...process.env, DEV_CALLED_IN: folder },
+    stdio: [Buffer.from(input), 'pipe', 'pipe'],
+  });
+}
+
+export const planbase = (folder: string, args: readonly string[], input = '') =>
+  readEnd(start(folder, args, input));
