@@ -74,9 +74,9 @@ const readPlan = async (objectId: string) =>
   JSON.parse((await call(api, 'GET', `/v1/plans/${objectId}`)).text);
 const stored = await readPlan(annotated.objectId);
 
-test('the README shows the answer to its quote', async () => {
-  const quotes = readExamples(readme).filter(({ commands }) => commands.includes('/v1/quotes'));
-  expect(quotes).toHaveLength(1);
+test('the README shows the answers to its quotes', async () => {
+  const quotes = readExamples(readme).filter(({ commands }) => /\/v1\/quotes|dev quote/.test(commands));
+  expect(quotes).toHaveLength(2);
   await expectShownOutput(quotes);
 });
 
