@@ -64,3 +64,16 @@ export function start(folder: string, args: readonly string[], input = '') {
 
 export const planbase = (folder: string, args: readonly string[], input = '') =>
   readEnd(start(folder, args, input));
+
+/** Builds `planbase-quotes` in an empty folder, and returns a function that runs a script there on Node.js. */
+export async function buildPackage(folder: string) {
+  const source = 'packages/planbase-quotes';
+  await Bun.$`${process.execPath} ${source}/build.ts ${folder}/dist && cp ${source}/package.json ${folder}`;
+  return (script: string, input = '') =>
+    readEnd(
+      Bun.spawn(['node', '--input-type=module', '-e', script], {
+        cwd: folder,
+        stdio: [Buffer.from(input), 'pipe', 'pipe'],
+      }),
+    );
+}

@@ -3,9 +3,8 @@ import { describe, expect, setDefaultTimeout, test } from 'bun:test';
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { startBrowser } from '../docs/browser.ts';
-import { planbase } from '../published/support.ts';
+import { buildPackage, planbase } from '../published/support.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
-import { readEnd } from '../support/command.ts';
 import { api, call, token } from '../support/planbase.ts';
 import { createPlans } from '../support/searchable.ts';
 import { startStaticHost } from '../support/static-host.ts';
@@ -15,8 +14,7 @@ setDefaultTimeout(120_000);
 
 const seed =
   process.env['PLANBASE_TEST_EVERYTHING'] === '1' ? Number(process.env['PLANBASE_TEST_SEED'] ?? 1) : 1;
-const built = makeFolder();
-await Bun.$`${process.execPath} packages/planbase-quotes/build.ts ${built}/dist && cp packages/planbase-quotes/package.json ${built}`;
+const runOnNode = await buildPackage(makeFolder());
 const browser = await startBrowser();
 atEnd(browser.close);
 
@@ -33,15 +31,12 @@ async function askPackage(site: string, requests) {
   const script = `
     import { json } from 'node:stream/consumers';
     import { openMarkets } from 'planbase-quotes';
-    const markets = await openMarkets(process.argv[1]);
+    const markets = await openMarkets(${JSON.stringify(site)});
     const answers = [];
     for (const [method, request] of await json(process.stdin))
       answers.push(await markets[method](request).catch((problem) => ({ ...problem })));
     console.log(JSON.stringify(answers));`;
-  const stdio = [Buffer.from(JSON.stringify(requests)), 'pipe', 'pipe'];
-  const ran = await readEnd(
-    Bun.spawn(['node', '--input-type=module', '-e', script, site], { cwd: built, stdio }),
-  );
+  const ran = await runOnNode(script, JSON.stringify(requests));
   expect(ran.errors).toBe('');
   return JSON.parse(ran.output);
 }
