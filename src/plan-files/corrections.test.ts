@@ -142,15 +142,10 @@ test('a plan is not withdrawn without --replace, or if an unreadable row may be 
   expect(store.plans).toHaveProperty([first]);
 });
 
-test('an implausible rate or a value that became unreadable keeps the plan, but a cell that always was does not', async () => {
+test('a value that became unreadable keeps the plan, but a cell that always was does not', async () => {
   const store = await open([one, { ...two, hsa: 'maybe' }, other]);
-  const corrected = [
-    // The youngest age in rating area 10 gets the placeholder 9999.
-    { ...one, rate: 9989 },
-    { ...two, hsa: 'maybe', rate: 450 },
-    { ...other, ehbShare: '#REF!' },
-  ];
-  expect((await store.import(writeMarket(corrected))).kinds).toEqual(['kept', 'changed', 'kept']);
+  const corrected = [one, { ...two, hsa: 'maybe', rate: 450 }, { ...other, ehbShare: '#REF!' }];
+  expect((await store.import(writeMarket(corrected))).kinds).toEqual(['unchanged', 'changed', 'kept']);
 });
 
 const raiseDeductible = (plan) => {

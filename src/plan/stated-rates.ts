@@ -64,7 +64,7 @@ function toComparable(premium: Premium): string {
 export function applyRates(
   stored: Premium,
   stated: StatedRates,
-  { removesMissing, isConfirmed, isWhole }: MergeRules,
+  { removesMissing, isConfirmed }: MergeRules,
 ): { readonly premium: Premium; readonly lacking: readonly string[]; readonly faults: readonly RateFault[] } {
   const faults: RateFault[] = [];
   const isDoubted = (column: string, value: unknown, problem: string | undefined): boolean => {
@@ -76,8 +76,7 @@ export function applyRates(
     const screened = { ...rates };
     for (const [key, rate] of Object.entries(rates)) {
       if (typeof rate !== 'number') continue;
-      // When CMS corrects a market, the stored rate is the doubtful one.
-      const old = isWhole && before[key] !== rate ? undefined : before[key];
+      const old = before[key];
       if (isDoubted(prefix + key, rate, doubtRate(rate, typeof old === 'number' ? old : undefined)))
         screened[key] = 'unknown';
     }

@@ -9,6 +9,11 @@ export function stateRates(premiums: Premium[], id: string, place: Place): Chang
   const change: ChangeRates = ({ premiums: stored, ...plan }, rules) => {
     if (premiums.length === 0)
       return { premiums: rules.isWhole ? [] : (stored ?? []), missing: [], cells: [] };
+    if (stored !== undefined && rules.isWhole) {
+      // However far a corrected rate moves, the stored one is the doubtful one.
+      const alone = change(plan, rules);
+      return areSameRates(alone.premiums, stored) ? { ...alone, premiums: stored } : alone;
+    }
     // Most plans of a large import are new and have one period, which leaves nothing to merge.
     const hasPeriods = new Set(premiums.map(({ ratingArea }) => ratingArea)).size < premiums.length;
     if (stored === undefined && !hasPeriods) return { premiums, missing: [], cells: [] };
@@ -22,10 +27,7 @@ export function stateRates(premiums: Premium[], id: string, place: Place): Chang
     const cells = firsts.map(({ rates, ...fault }) =>
       toFaultCell(place, id, { ...fault, column: `${nameRates(rates)}, ${fault.column}` }),
     );
-    if (stored === undefined || !rules.isWhole) return { ...merged, cells };
-    // In a whole market, the stored rates only show which of the new ones are implausible.
-    const alone = change(plan, rules).premiums;
-    return { premiums: areSameRates(alone, stored) ? stored : alone, missing: [], cells };
+    return { ...merged, cells };
   };
   return change;
 }
