@@ -33,6 +33,10 @@ export async function runPublish(site: Site, edition: Edition, others: 'keep' | 
   const folder = await site.publish(edition, others);
   for (const market of folder.contents.markets)
     if (market.planCount > 0) console.log(await describe(folder, market, findFormer(market)));
+  for (const { state, planYear, planCount } of site.previous?.contents.markets ?? []) {
+    const now = folder.contents.markets.find((each) => each.state === state && each.planYear === planYear);
+    if (planCount > 0 && !now?.planCount) console.log(`${state} ${planYear}: removed.`);
+  }
   console.log(`Published to ${site.folder}. Anyone who can open that folder can read these plans.`);
   console.error(`To try it, run ${program} quote --from with that folder, or upload it to any static host.`);
   // A store may rightly have plans that are not for quotes.

@@ -120,7 +120,7 @@ test('fetch --publish needs no server, and takes the examples out', async () => 
   await planbase(folder, ['publish', 'site', '--examples']);
   const from = ['--base-url', server.url, '--folder', 'downloads'];
   const fetched = await planbase(folder, ['fetch', '2027', '--state', 'TX', '--publish', 'site', ...from]);
-  expect(fetched).toMatchObject({ code: 0, output: has('TX 2027: 2 plan variants') });
+  expect(fetched).toMatchObject({ code: 0, output: has('replacing 55.\nTX 2026: removed.') });
   const { subsidy, previousPlans } = await quote(folder, { include: ['previousPlans'] });
   expect([subsidy.benchmark, previousPlans]).toEqual([450, []]);
 });
