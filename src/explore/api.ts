@@ -110,7 +110,11 @@ export function useLoaded<Value>(
     return () => {
       ended.abort();
       clearTimeout(timer);
-      setState(({ failure, ...last }) => last);
+      // A new state would render everything again.
+      setState((last) => {
+        const { failure, ...loaded } = last;
+        return failure === undefined ? last : loaded;
+      });
     };
   }, [key, attempt]);
   const { value, failure } = state;

@@ -142,8 +142,10 @@ export function DocumentLinks(given: {
 }
 
 /** A premium, always with cents, so that those in a column line up. */
-export const toPremium = (amount: number): string =>
-  amount.toLocaleString('en-US', { style: 'currency', currency: 'USD' });
+export const toPremium: (amount: number) => string = new Intl.NumberFormat('en-US', {
+  style: 'currency',
+  currency: 'USD',
+}).format;
 
 export const toCount = (count: number, name: string): string =>
   `${count.toLocaleString('en-US')} ${name}${count === 1 ? '' : 's'}`;
