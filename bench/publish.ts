@@ -121,18 +121,32 @@ async function measurePage({ started }: LonePlace, site: string, home: string): 
     };
     const [dataKb, pageKb] = [await toKb(true), await toKb(false)];
 
-    await (await browser.context.newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
-    const tookMs: number[] = [];
-    for (let round = 1; round <= rounds; round++) {
-      const { hash, credit } = await toView(round);
-      tookMs.push(await page.evaluate<number>(`(${timeChange})('${hash}', '${credit}')`));
-    }
+    const session = await browser.context.newCDPSession(page);
+    await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+    const readCpuS = async () =>
+      (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')
+        ?.value ?? Number.NaN;
+    const changeAll = async () => {
+      const tookMs: number[] = [];
+      for (let round = 1; round <= rounds; round++) {
+        const { hash, credit } = await toView(round);
+        tookMs.push(await page.evaluate<number>(`(${timeChange})('${hash}', '${credit}')`));
+      }
+      return tookMs;
+    };
+    await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+    const tookMs = await changeAll();
+    await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
+    const beforeS = await readCpuS();
+    await changeAll();
+    const cpuMs = (1_000 * ((await readCpuS()) - beforeS)) / rounds;
     return [
       [`downloaded for the first results, ${first.total} plans, gzipped (aim: 250)`, dataKb + pageKb, 'KB'],
       ['  of which the page', pageKb, 'KB'],
       ['a changed household in the page, CPU slowed 4 times, p50 (aim: 100)', median(tookMs), 'ms'],
       ['  fastest', quantile(tookMs, 0), 'ms'],
       ['  slowest', quantile(tookMs, 1), 'ms'],
+      ['  CPU of its main thread, not slowed', cpuMs, 'ms'],
     ];
   } finally {
     await browser.close();
