@@ -84,6 +84,7 @@ export const fetchPlans = defineCommand(
       return await publishFetched(site, fetched, year, org ?? defaultAccount.org, {
         signal,
         confirmValues: values['confirm-values'],
+        removeMissing: values['remove-missing'],
       });
     }
 

@@ -38,6 +38,7 @@ export const publish = defineCommand(
         value: 'ORG',
         text: 'Organization of the plans. Default: example.com; without files, from the token.',
       },
+      'remove-missing': { text: 'Confirm that an insurer that the files no longer have has left.' },
       ...readingOptions,
       ...apiOptions,
     },
@@ -61,7 +62,7 @@ export const publish = defineCommand(
       if (values.examples) addExamples(edition);
       const options = { ...toReading(values), signal, markets: site.previous?.contents.markets ?? [] };
       const reading = values.examples ? 0 : await addFiles(edition, toPaths(files), options);
-      code = Math.max(reading, await runPublish(site, edition, 'keep'));
+      code = Math.max(reading, await runPublish(site, edition, 'keep', values['remove-missing']));
     } else {
       const api = openApi(values, chooseInstance(env), env);
       const token = await api.newToken().catch((cause) => {

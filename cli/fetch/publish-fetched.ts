@@ -13,7 +13,7 @@ export async function publishFetched(
   fetched: readonly Fetched[],
   year: number,
   org: string,
-  reading: Reading,
+  reading: Reading & { readonly removeMissing: boolean },
 ): Promise<number> {
   const edition = new Edition(org);
   let code = 0;
@@ -23,5 +23,5 @@ export async function publishFetched(
   }
   if (site.previous !== undefined && edition.listMarkets().some(({ hasRates }) => hasRates))
     await withdrawExamples(edition, site.previous);
-  return Math.max(code, await runPublish(site, edition, 'keep'));
+  return Math.max(code, await runPublish(site, edition, 'keep', reading.removeMissing));
 }

@@ -35,6 +35,14 @@ export class Edition {
     this.#declared.set(key, { ...this.#declared.get(key), ...body, state, planYear });
   }
 
+  /** Returns the IDs of a market's plans; none unless they are declared to be all. */
+  listWholeMarket(market: MarketName): string[] {
+    if (!this.#declared.get(toKey(market))?.benchmarkPlans?.length) return [];
+    return this.#plans
+      .listGroups(market.state, market.planYear)
+      .flatMap((group) => group.map(({ objectId }) => objectId));
+  }
+
   /** Takes a published market out, with its declarations. */
   withdraw(market: MarketName): void {
     this.#withdrawn.add(toKey(market));

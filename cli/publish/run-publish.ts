@@ -5,9 +5,15 @@ import type { Folder } from '../../src/published/folder.ts';
 import type { MarketEntry } from '../../src/published/format.ts';
 import type { Edition, MarketName } from './edition.ts';
 import type { Site } from './site.ts';
+import { findVanishing } from './vanishing.ts';
 
 /** Publishes an edition, and says what the folder has now. Returns the exit code. */
-export async function runPublish(site: Site, edition: Edition, others: 'keep' | 'remove'): Promise<number> {
+export async function runPublish(
+  site: Site,
+  edition: Edition,
+  others: 'keep' | 'remove',
+  removesMissing = others === 'remove',
+): Promise<number> {
   const [unplaced] = edition.unplaced;
   if (unplaced !== undefined) {
     const plans = count(edition.unplaced.length, 'plan');
@@ -27,6 +33,17 @@ export async function runPublish(site: Site, edition: Edition, others: 'keep' | 
   if (emptied !== undefined && others === 'keep') {
     console.error(
       `Nothing was published: these files would replace ${emptied.state} ${emptied.planYear} with plans that have no rates. Publish all files of a market together.`,
+    );
+    return 1;
+  }
+  // A damaged market can be replaced.
+  const doubts =
+    removesMissing || site.previous === undefined
+      ? []
+      : await findVanishing(edition, site.previous).catch(() => []);
+  if (doubts.length > 0) {
+    console.error(
+      `Nothing was published, because the files may be only an extract. They have ${doubts.join('; ')}. To remove what they lack, add --remove-missing.`,
     );
     return 1;
   }

@@ -42,6 +42,19 @@ test('CMS files are a whole market, and a part of them cannot replace it', async
   expect(await quote(folder)).toMatchObject({ total: 3, subsidy: { benchmark: 450 } });
 });
 
+test('files without one of the published insurers change nothing until that is confirmed', async () => {
+  const { folder, names } = withFiles(makeMarketFiles([400, 450]));
+  const ofSameInsurer = (plan) => JSON.parse(JSON.stringify(plan).replaceAll('11111', '99901'));
+  await publish(join(folder, 'site'), [ofSameInsurer(makePlan(1, 400)), makePlan(2, 300), makePlan(3, 310)]);
+  expect(await planbase(folder, ['publish', 'site', ...names])).toMatchObject({
+    code: 1,
+    errors: has('no plans of insurer 11111 for TX 2027'),
+  });
+  expect((await quote(folder)).total).toBe(3);
+  expect((await planbase(folder, ['publish', 'site', ...names, '--remove-missing'])).code).toBe(0);
+  expect((await quote(folder)).total).toBe(2);
+});
+
 test('an unreadable rate is named with its place, and with --strict nothing is published', async () => {
   const { folder, names } = withFiles(makeMarketFiles([400, 'much', 500]));
   const isNamed = { code: 1, errors: expect.stringMatching(/rates\.csv.*\b3\b.*much/) };
