@@ -11,6 +11,9 @@ import { type EngineSet, engineSets } from '../tools/newer-engines.ts';
 
 const repeatedNames = suites.filter(({ isRepeated }) => isRepeated).map(({ name }) => name);
 
+/** Their long tests stop no Elasticsearch node, so one is enough. */
+const browserSuites = ['docs', 'explorer'];
+
 export const test = defineCommand(
   'test',
   'run the tests',
@@ -43,6 +46,7 @@ export const test = defineCommand(
       'newer-engines': {
         text: `Also run the chosen ${repeatedNames.join(', ')} tests on each of those sets.`,
       },
+      browser: { text: 'Also run the long tests of the web interface.' },
       elasticsearch: { value: 'URL', text: 'Use this Elasticsearch, which must have no indices.' },
     },
     exitCodes: '1 if anything failed.',
@@ -72,7 +76,9 @@ export const test = defineCommand(
     const isDue = ({ suite: { turn } }: Chosen) =>
       everything || turn === undefined || turn === Number(caseSeed) % 4;
     const run = (some: readonly Chosen[], set: EngineSet | undefined, startMs?: number) => {
-      const nodes = some.some(hasLong) ? {} : { [nodeCountVariable]: '1' };
+      const nodes = some.some((each) => hasLong(each) && !browserSuites.includes(each.suite.name))
+        ? {}
+        : { [nodeCountVariable]: '1' };
       const testEnv = { ...env, ...variables, ...nodes };
       const instance = openInstance('test', testEnv);
       const testRun = { instance, env: testEnv, signal, name, startByMs: startMs };
@@ -83,6 +89,15 @@ export const test = defineCommand(
     if (values['newer-engines']) {
       const repeated = usual.filter(({ suite }) => suite.isRepeated);
       for (const set of engineSets) if (set !== engines) results.push(...(await run(repeated, set)));
+    }
+    if (values.browser && operands.length === 0 && extra.length === 0) {
+      const long = chooseSuites([], true, openInstance('test', env).root).filter(({ isExtra }) => isExtra);
+      results.push(
+        ...(await run(
+          long.filter(({ suite }) => browserSuites.includes(suite.name)),
+          engines,
+        )),
+      );
     }
     // The long tests get an instance without the plans of the others, because audits and rebuilds read all plans.
     results.push(
