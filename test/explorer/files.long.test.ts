@@ -210,15 +210,13 @@ test('asks before an insurer is withdrawn, and takes that back', async () => {
   const headers = await authorize({ org });
   const isStored = async () => (await call('GET', `/v1/plans/${org}:22222TX0010002-01:2027`, { headers })).ok;
   const choose = (market) =>
-    page
-      .getByLabel('Choose files')
-      .setInputFiles(
-        Object.entries(writeMarket(market)).map(([name, text]) => ({
-          name,
-          mimeType: 'text/csv',
-          buffer: Buffer.from(text),
-        })),
-      );
+    page.getByLabel('Choose files').setInputFiles(
+      Object.entries(writeMarket(market)).map(([name, text]) => ({
+        name,
+        mimeType: 'text/csv',
+        buffer: Buffer.from(text),
+      })),
+    );
   await page.evaluate(`sessionStorage.setItem('token', ${JSON.stringify(await token({ org }))})`);
   await page.reload();
   await choose([{ number: 1 }, { number: 2, insurer: 22222 }]);
