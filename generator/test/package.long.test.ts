@@ -40,7 +40,7 @@ test('the package installs from its tarball, and generates and serves an API', a
 
   await cp(join(folder, 'node_modules', manifest.name, 'example'), folder, { recursive: true });
   expect(await npm(folder, 'exec', '--', 'openapi-elysia', 'generate', '--out', 'routes')).toBe(
-    '10 files from openapi.yaml, 10 changed',
+    '11 files from openapi.yaml, 11 changed',
   );
   await writeFile(join(folder, 'handlers.ts'), handlers);
   await writeFile(join(folder, 'server.ts'), server);
