@@ -2929,10 +2929,10 @@ components:
         sort:
           type: string
           enum: [netPremium, premium, yearlyCost, worstCase, deductible, outOfPocketLimit]
-          description: Lowest first, with unknown amounts last. Defaults to `netPremium`.
+          description: Lowest first, with unknown amounts last. Ties in `yearlyCost` go to the lower worst case. Defaults to `netPremium`.
         offset: { type: integer, minimum: 0, maximum: 100000, description: How many items to skip. }
         limit: { type: integer, minimum: 0, maximum: 200, description: Maximum number of items to return. Defaults to 20. }
-        include: { type: array, maxItems: 3, items: { type: string, enum: [facets, careYears, previousPlans] }, description: '`careYears` also adds `defaultPrices`.' }
+        include: { type: array, maxItems: 4, items: { type: string, enum: [facets, careYears, previousPlans, picks] }, description: '`careYears` also adds `defaultPrices`.' }
     QuoteFilter:
       type: object
       description: Narrows the list, but never changes the credit. A list matches any of its values.
@@ -2998,6 +2998,12 @@ components:
       properties:
         code: { type: string, description: Identifies the kind of note. Later versions may add kinds. }
         text: { type: string, description: A sentence for the shopper. }
+        values: { $ref: '#/components/schemas/TextValues' }
+    TextValues:
+      type: object
+      description: The amounts and names in a text, so that a client can say it in another language. Amounts are in dollars.
+      additionalProperties: { type: [string, number] }
+      example: { distance: 440, limit: 86560, credit: 2145 }
     Quote:
       type: object
       additionalProperties: false
@@ -3022,6 +3028,17 @@ components:
         familyTier: { type: string, example: coupleAndOneChild, description: 'The tier assumed for plans priced by family tier, if the county has any.' }
         items: { type: array, items: { $ref: '#/components/schemas/QuoteItem' } }
         total: { type: integer, format: int32, description: The number of plans that match the filter. }
+        picks:
+          type: array
+          maxItems: 3
+          description: Plans to start with, each once, with the lowest yearly cost, net premium and worst case. The filter does not apply. They are not recommendations.
+          items:
+            type: object
+            additionalProperties: false
+            required: [lowest, item]
+            properties:
+              lowest: { type: array, items: { type: string, enum: [yearlyCost, netPremium, worstCase] }, description: The amounts for which this plan was picked. }
+              item: { $ref: '#/components/schemas/QuoteItem' }
         leftOut:
           type: array
           maxItems: 100
@@ -3149,9 +3166,11 @@ components:
           items:
             type: object
             additionalProperties: false
-            required: [text, source]
+            required: [code, text, source]
             properties:
+              code: { type: string, example: poverty-line, description: Identifies the kind of step. Later versions may add kinds. }
               text: { type: string }
+              values: { $ref: '#/components/schemas/TextValues' }
               source: { type: string }
     QuoteItem:
       type: object

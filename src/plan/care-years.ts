@@ -21,9 +21,16 @@ export const defaultPrices = [
 export const findDefaultPrice = (code: string): number | undefined =>
   defaultPrices.find(({ service }) => service === code)?.price;
 
+type CareYearLabel =
+  | 'Little care'
+  | 'Some care'
+  | 'A lot of care'
+  | 'Managing type 2 diabetes'
+  | 'Having a baby';
+
 /** `diabetes` and `birth` sum up the examples of CMS. The others, and the prices that they state, are our own choice. */
 export const careYears: Readonly<
-  Record<CareYearName, { readonly label: string; readonly care: readonly Care[] }>
+  Record<CareYearName, { readonly label: CareYearLabel; readonly care: readonly Care[] }>
 > = {
   low: {
     label: 'Little care',

@@ -1,6 +1,6 @@
 /** Made-up example plans have the attribute `fictional`. They are never quoted together with real ones. */
 import { type Market, oncePerMarket } from './market.ts';
-import type { Note } from './types.ts';
+import type { AssumptionCode, NoteOf } from './note-codes.ts';
 
 /** Leaves out the fictional plans if the market has a real one. A declaration that names one of them is void. */
 export const withoutMixing = oncePerMarket((market): Market => {
@@ -11,7 +11,7 @@ export const withoutMixing = oncePerMarket((market): Market => {
   return { ...market, cards, declared: isVoid ? undefined : market.declared };
 });
 
-export const noteFictional = oncePerMarket(({ cards }): readonly Note[] => {
+export const noteFictional = oncePerMarket(({ cards }): readonly NoteOf<AssumptionCode>[] => {
   if (!cards.some(({ plan }) => plan.isFictional)) return [];
   return [
     {

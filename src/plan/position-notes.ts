@@ -18,7 +18,7 @@ interface Findings {
 export function listAssumptions(choice: PositionChoice, findings: Findings): Note[] {
   const { areas, localities, unrated, crosswalk } = findings;
   const [first] = localities;
-  const notes = first === undefined ? [] : [...noteFictional(first.market)];
+  const notes: Note[] = first === undefined ? [] : [...noteFictional(first.market)];
   const add = (code: string, text: string) => notes.push({ code, text });
   const sales = areas.flatMap((area) => [...area.sales.values()]);
   const plans = [...new Set(sales.map(({ plan }) => plan))];

@@ -9,8 +9,10 @@ import {
 } from './care-cost.ts';
 import { variantLabels } from './id.ts';
 import { fromCents } from './money.ts';
+import type { NoteOf, PlanNoteCode } from './note-codes.ts';
 import type { Offer } from './offers.ts';
-import type { Note, QuoteItem } from './types.ts';
+import { toServiceName } from './service-words.ts';
+import type { QuoteItem } from './types.ts';
 import { findWorstCase, yearlyCost } from './yearly-cost.ts';
 
 /** One list for each person who enrolls. */
@@ -78,21 +80,21 @@ const toParts = ({ deductible, copay, coinsurance, notCovered }: CareCost) => ({
 export function listNotes(
   { missingVariant, lacksEhbShare, credit }: Offer,
   unknownService: string | undefined,
-): Note[] | undefined {
-  const notes: Note[] = [];
+): NoteOf<PlanNoteCode>[] | undefined {
+  const notes: NoteOf<PlanNoteCode>[] = [];
   if (missingVariant !== undefined) {
-    const text = `You qualify for "${variantLabels[missingVariant]}", but that variant of this plan is not stored. Your costs for care would be lower than shown.`;
-    notes.push({ code: 'missing-variant', text });
+    const text = `You qualify for "${variantLabels[missingVariant]}", but we do not have that version of this plan. Your costs for care would be lower than shown.`;
+    notes.push({ code: 'missing-variant', text, values: { variant: missingVariant } });
   }
   if (lacksEhbShare) {
     const effect =
       credit > 0 ? 'The credit may pay slightly less than shown.' : 'No credit is applied to it.';
     const text = `This plan does not state the share of its premium that a tax credit can pay. ${effect}`;
-    notes.push({ code: 'unknown-ehb-share', text });
+    notes.push({ code: 'unknown-ehb-share', text, values: { credit: fromCents(credit) } });
   }
   if (unknownService !== undefined) {
-    const text = `This plan states no price for ${unknownService}, so the cost of your care is unknown.`;
-    notes.push({ code: 'unknown-price', text });
+    const text = `This plan states no price for "${toServiceName(unknownService)}", so the cost of your care is unknown.`;
+    notes.push({ code: 'unknown-price', text, values: { service: unknownService } });
   }
   return notes.length === 0 ? undefined : notes;
 }

@@ -82,28 +82,50 @@ export function countFacets(offers: readonly Offer[], conditions: Conditions): Q
   };
 }
 
-/** Lowest first, and unknown amounts last. Ties go by net premium, then by id. */
-export function sortOffers(
-  offers: readonly Offer[],
-  sort: QuoteRequest['sort'],
-  care: HouseholdCare,
-): Offer[] {
-  const keys = {
-    netPremium,
-    premium: (offer: Offer) => offer.premium,
-    yearlyCost: (offer: Offer) => findYearlyCost(offer, priceCare(offer.plan, care)),
-    worstCase: (offer: Offer) => findWorstCase(offer.plan, netPremium(offer), care.length),
-    deductible: ({ plan }: Offer) => findHouseholdLimit(plan, care.length, 'deductible'),
-    outOfPocketLimit: ({ plan }: Offer) => findHouseholdLimit(plan, care.length, 'outOfPocketLimit'),
-  };
-  const toKey = keys[sort ?? 'netPremium'];
+type Sort = NonNullable<QuoteRequest['sort']>;
+
+/** An unknown amount sorts last. */
+const unknown = Number.MAX_VALUE;
+
+const readers: Record<Sort, (offer: Offer, care: HouseholdCare) => number | undefined> = {
+  netPremium,
+  premium: (offer) => offer.premium,
+  yearlyCost: (offer, care) => findYearlyCost(offer, priceCare(offer.plan, care)),
+  worstCase: (offer, care) => findWorstCase(offer.plan, netPremium(offer), care.length),
+  deductible: ({ plan }, care) => findHouseholdLimit(plan, care.length, 'deductible'),
+  outOfPocketLimit: ({ plan }, care) => findHouseholdLimit(plan, care.length, 'outOfPocketLimit'),
+};
+
+/** Lowest first. Ties go by net premium, then by id; those in the yearly cost first go to the lower worst case. */
+export function sortOffers(offers: readonly Offer[], sort: Sort, care: HouseholdCare): Offer[] {
+  const read = (name: Sort, offer: Offer) => readers[name](offer, care) ?? unknown;
   return offers
-    .map((offer) => ({ offer, key: toKey(offer) ?? Number.MAX_VALUE }))
+    .map((offer) => ({
+      offer,
+      key: read(sort, offer),
+      tie: sort === 'yearlyCost' ? read('worstCase', offer) : 0,
+    }))
     .sort(
       (a, b) =>
         a.key - b.key ||
+        a.tie - b.tie ||
         netPremium(a.offer) - netPremium(b.offer) ||
         (a.offer.plan.objectId < b.offer.plan.objectId ? -1 : 1),
     )
     .map(({ offer }) => offer);
+}
+
+const pickedAmounts = ['yearlyCost', 'netPremium', 'worstCase'] as const;
+
+/** Returns the offers to start with, each with the amounts in which it is lowest. Ties go to the lower yearly cost. */
+export function pickOffers(offers: readonly Offer[], care: HouseholdCare) {
+  const byYearlyCost = sortOffers(offers, 'yearlyCost', care);
+  const picks = new Map<Offer, (typeof pickedAmounts)[number][]>();
+  for (const name of pickedAmounts) {
+    const amounts = byYearlyCost.map((offer) => readers[name](offer, care) ?? unknown);
+    const lowest = Math.min(...amounts);
+    const offer = byYearlyCost[amounts.indexOf(lowest)];
+    if (offer !== undefined && lowest !== unknown) picks.set(offer, [...(picks.get(offer) ?? []), name]);
+  }
+  return [...picks].map(([offer, lowest]) => ({ offer, lowest }));
 }

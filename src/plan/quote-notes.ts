@@ -15,6 +15,7 @@ import { variantLabels } from './id.ts';
 import type { Law } from './law.ts';
 import { hasTiers, type Market } from './market.ts';
 import { fromCents } from './money.ts';
+import type { AssumptionCode } from './note-codes.ts';
 import type { Offers } from './offers.ts';
 import { noteCounty, noteSmallGroupPlans, type QuotedCounty } from './place-notes.ts';
 import type { Place } from './premium.ts';
@@ -42,12 +43,12 @@ export function listAssumptions(quoted: Quoted): Note[] {
     ...noteCounty(county),
     ...(request.market === 'small-group' ? noteSmallGroupPlans(market, county) : []),
   ];
-  for (const [code, text] of [...noteCredit(quoted), ...notePeople(quoted), ...notePlans(quoted)])
-    notes.push({ code, text });
+  for (const [code, text, values] of [...noteCredit(quoted), ...notePeople(quoted), ...notePlans(quoted)])
+    notes.push({ code, text, ...(values && { values }) });
   return notes;
 }
 
-type Notes = Generator<readonly [code: string, text: string]>;
+type Notes = Generator<readonly [code: AssumptionCode, text: string, values?: Note['values']]>;
 
 function* noteCredit(quoted: Quoted): Notes {
   const { request, market, county, law } = quoted;
@@ -83,25 +84,29 @@ function* noteIncomeLimit(
     return;
   const distance = Math.abs(basis.income - limit);
   if (distance > nearLimit * limit) return;
+  const values = { distance: fromCents(distance), limit: fromCents(limit) };
   if (basis.income <= limit) {
     const where = distance === 0 ? 'exactly at' : `${dollars(distance)} under`;
     const stake = amount ? `your whole credit of ${dollars(amount)} a month` : 'any tax credit';
     yield [
       'near-income-limit',
       `Your income is ${where} the limit. Above ${dollars(limit)}, you would lose ${stake}. A credit that turns out to be too high must be repaid in full with your taxes.`,
+      { ...values, ...(amount && { credit: fromCents(amount) }) },
     ];
     return;
   }
   // At the limit, other people may be in the benchmark: New York's CHIP reaches 405%.
-  const atLimit = findAssistance({ ...request, income: fromCents(limit) }, market, place, county.state, law)
-    .credit?.amount;
+  const atLimit =
+    given === 'credit'
+      ? undefined
+      : findAssistance({ ...request, income: fromCents(limit) }, market, place, county.state, law).credit
+          ?.amount;
   const stake =
-    atLimit === undefined || given === 'credit'
-      ? 'you may get a tax credit'
-      : `your credit would be ${dollars(atLimit)} a month`;
+    atLimit === undefined ? 'you may get a tax credit' : `your credit would be ${dollars(atLimit)} a month`;
   yield [
     'over-income-limit',
     `Your income is ${dollars(distance)} over the limit. At ${dollars(limit)}, ${stake}. The income that counts is after deductions such as IRA and HSA contributions.`,
+    { ...values, ...(atLimit !== undefined && { credit: fromCents(atLimit) }) },
   ];
 }
 
@@ -147,6 +152,7 @@ function* notePeople({ request, market, place, assistance, household }: Quoted):
     yield [
       'separate-policies',
       `Sharing a policy with someone who can't get a tax credit costs you cost-sharing reductions. On a separate policy, the others would keep "${variantLabels[separateVariant]}".`,
+      { variant: separateVariant },
     ];
   }
   if (enrollees.filter(({ age }) => age >= independentAge).length > 2) {

@@ -5,6 +5,7 @@ import { findIncomeLimit, toPovertyPercent } from './contribution.ts';
 import { toMoney } from './cost-sharing.ts';
 import { type Variant, variantLabels } from './id.ts';
 import { fromCents } from './money.ts';
+import type { NoteOf, StepCode } from './note-codes.ts';
 import type { Subsidy } from './types.ts';
 
 export const dollars = (cents: number): string => toMoney(fromCents(cents));
@@ -51,16 +52,15 @@ const statusDetails = {
 } as const;
 
 export const noBenchmarkDetails: Readonly<Record<NoBenchmark['reason'], string>> = {
-  'undeclared-market': "the stored plans are not known to include all of this state's silver plans",
+  'undeclared-market': "we may not have all of this state's silver plans",
   'missing-plan': 'a plan that belongs to this market is missing or has no rates',
   'no-silver-plan': 'no silver plan is sold to these people here',
-  'no-dental-plan': "it includes children's dental care, and no dental plan for children is stored here",
+  'no-dental-plan': "it includes children's dental care, and we have no dental plan for children here",
   'needs-zip-code': 'it differs within this county. Add your ZIP code',
   'unknown-rate': 'a plan has no known rate for these people on this date',
   'unknown-ehb-share':
     'a plan does not state the share of its premium that pays for essential health benefits',
-  'unknown-child-dental':
-    "a silver plan has no benefits stored, so its children's dental coverage is unknown",
+  'unknown-child-dental': "a silver plan lists no benefits, so its children's dental coverage is unknown",
 };
 
 function describe({ status, amount = 0, given, noBenchmark }: Credit): string {
@@ -80,24 +80,32 @@ const countOf = (count: number, noun: string): string => `${count} ${noun}${coun
 
 function listSteps({ amount, given, basis, contribution, benchmark }: Credit): Subsidy['steps'] {
   if (basis === undefined) return [];
-  const steps = [
+  const steps: (NoteOf<StepCode> & { readonly source: string })[] = [
     {
+      code: 'poverty-line',
       text: `The poverty line for a household of ${basis.householdSize} is ${dollars(basis.povertyLine)}.`,
+      values: { householdSize: basis.householdSize, povertyLine: fromCents(basis.povertyLine) },
       source: basis.law.poverty.source,
     },
     {
+      code: 'poverty-percent',
       text: `Your income is ${toPovertyPercent(basis)}% of that, without decimals.`,
+      values: { percent: toPovertyPercent(basis) },
       source: 'IRS Form 8962, line 5',
     },
   ];
   if (contribution === undefined) return steps;
   steps.push(
     {
+      code: 'applicable-percentage',
       text: `You are expected to pay ${contribution.applicablePercentage / 100}% of your income toward the benchmark plan.`,
+      values: { percent: contribution.applicablePercentage / 100 },
       source: basis.law.bandsSource,
     },
     {
+      code: 'contribution',
       text: `That is ${dollars(contribution.yearly)} a year, or ${dollars(contribution.monthly)} a month.`,
+      values: { yearly: fromCents(contribution.yearly), monthly: fromCents(contribution.monthly) },
       source: 'IRS Form 8962, lines 8a and 8b',
     },
   );
@@ -106,14 +114,24 @@ function listSteps({ amount, given, basis, contribution, benchmark }: Credit): S
     const dental =
       childDental === 0 ? '' : `, including ${dollars(childDental)} for a children's dental plan`;
     steps.push({
+      code: 'benchmark',
       text: `The benchmark is ${plan.planName ?? plan.objectId}, chosen from ${countOf(planCount, 'silver plan')} of ${countOf(issuerCount, 'insurer')}. Its essential health benefits cost ${dollars(premium)} a month${dental}.`,
+      values: {
+        planName: plan.planName ?? plan.objectId,
+        planCount,
+        issuerCount,
+        premium: fromCents(premium),
+        childDental: fromCents(childDental),
+      },
       source: '26 CFR 1.36B-3(f) and (j)',
     });
   }
   if (amount !== undefined) {
     const from = given === 'benchmark' ? 'the benchmark that you entered' : 'the benchmark';
     steps.push({
+      code: 'credit',
       text: `Your credit is ${from} minus your share, but at least $0: ${dollars(amount)} a month.`,
+      values: { credit: fromCents(amount) },
       source: '26 CFR 1.36B-3(d)',
     });
   }

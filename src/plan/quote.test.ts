@@ -272,3 +272,54 @@ test('says that catastrophic plans exist where age hides them', () => {
   expect(isNoted(plans, { hasCatastrophicExemption: true })).toBe(false);
   expect(isNoted(plans.slice(0, -1), {})).toBe(false);
 });
+
+describe('plans to start with', () => {
+  const priced = (name, premium, copay, outOfPocketLimit) =>
+    makePlan(name, premium, {
+      planCostShares: { deductible: 0, outOfPocketLimit },
+      benefits: [{ code: 'specialist', covered: true, copay, deductibleApplies: 'no' }],
+    });
+  const people = [{ age: 40, care: [{ service: 'specialist', count: 10 }] }];
+  const pick = (offered, more = {}) =>
+    ask(offered, { income: undefined, people, include: ['picks'], ...more }).picks.map(({ lowest, item }) => [
+      item.planName,
+      ...lowest,
+    ]);
+  const [thrifty, cheap, safe] = [
+    priced('thrifty', 310, 10, 9000),
+    priced('cheap', 300, 90, 9000),
+    priced('safe', 400, 10, 2000),
+  ];
+
+  test('are the lowest in yearly cost, premium and worst case, whatever the filter', () => {
+    expect(pick([safe, cheap, thrifty], { filter: { issuer: ['nobody'] } })).toEqual([
+      ['thrifty', 'yearlyCost'],
+      ['cheap', 'netPremium'],
+      ['safe', 'worstCase'],
+    ]);
+  });
+
+  test('name a plan once, and break a tie by the yearly cost', () => {
+    expect(pick([priced('a', 310, 90, 9000), thrifty, safe])).toEqual([
+      ['thrifty', 'yearlyCost', 'netPremium'],
+      ['safe', 'worstCase'],
+    ]);
+  });
+
+  test('never win with an unknown amount', () => {
+    expect(pick([priced('open', 300, undefined, undefined)])).toEqual([['open', 'netPremium']]);
+    expect(pick([])).toEqual([]);
+  });
+
+  test('a tie in the yearly cost goes to the lower worst case, although its premium is higher', () => {
+    const { items } = ask([priced('a', 300, 22, 9000), priced('b', 310, 10, 5000)], {
+      income: undefined,
+      people,
+      sort: 'yearlyCost',
+    });
+    expect(items.map(({ planName, yearlyCost }) => [planName, yearlyCost])).toEqual([
+      ['b', 3820],
+      ['a', 3820],
+    ]);
+  });
+});

@@ -8,7 +8,7 @@ import { findOffers } from './offers.ts';
 import type { QuotedCounty } from './place-notes.ts';
 import { coversPartOf } from './premium.ts';
 import { toItem } from './quote-item.ts';
-import { countFacets, filterOffers, sortOffers, toConditions } from './quote-list.ts';
+import { countFacets, filterOffers, pickOffers, sortOffers, toConditions } from './quote-list.ts';
 import { listAssumptions } from './quote-notes.ts';
 import { toSubsidy } from './quote-subsidy.ts';
 import type { PlanCard } from './rate-card.ts';
@@ -36,7 +36,7 @@ export function quote(
   const { offers, leftOut, household } = found;
   const care = enrollees.map(listUses);
   const conditions = toConditions(filter, household.size);
-  const matching = sortOffers(filterOffers(offers, conditions), request.sort, care);
+  const matching = sortOffers(filterOffers(offers, conditions), request.sort ?? 'netPremium', care);
   return {
     planYear: market.planYear,
     county: market.county,
@@ -51,6 +51,12 @@ export function quote(
     familyTier: hasTiers(market) ? household.tier : undefined,
     items: matching.slice(offset, offset + limit).map((offer) => toItem(offer, care, request.services)),
     total: matching.length,
+    picks: include.includes('picks')
+      ? pickOffers(offers, care).map(({ offer, lowest }) => ({
+          lowest,
+          item: toItem(offer, care, request.services),
+        }))
+      : undefined,
     leftOut: leftOut
       .sort((a, b) => (a.plan.objectId < b.plan.objectId ? -1 : 1))
       .slice(0, maxLeftOut)

@@ -4,14 +4,17 @@ import { toPlanId } from './crosswalk.ts';
 import { independentAge } from './household.ts';
 import { variantLabels } from './id.ts';
 import type { Market } from './market.ts';
+import type { NoteOf, RenewalNoteCode } from './note-codes.ts';
 import type { Offer } from './offers.ts';
 import type { Place } from './premium.ts';
 import { medicareAge } from './programs.ts';
 import { listNotes } from './quote-item.ts';
 import { toSubsidy } from './quote-subsidy.ts';
 import type { PlanCard } from './rate-card.ts';
-import type { Note, QuoteRequest, Renewal } from './types.ts';
+import type { QuoteRequest, Renewal } from './types.ts';
 import { chooseVariant } from './variant.ts';
+
+type Note = NoteOf<RenewalNoteCode>;
 
 /** Where no relationship is stated, someone this much older may be a parent. */
 const minParentYears = 15;
@@ -43,7 +46,7 @@ export function describeRenewal(
     'other-plan': `In ${year}, ${nextName} replaces ${nextName === name ? 'your plan of the same name' : name}.`,
     'other-insurer': `In ${year}, ${nextName} from another insurer replaces ${name}. Check that your doctors and drugs are covered.`,
     ended: `${name} ends where you live, and no plan replaces it. Choose a new plan for ${year}.`,
-    'not-stored': `No ${year} successor to ${name} is stored here. That does not mean the plan ends: check your renewal notice.`,
+    'not-stored': `We have no ${year} successor to ${name}. That does not mean the plan ends: check your renewal notice.`,
     ambiguous: `More than one ${year} plan is listed as the successor to ${name}. Check your renewal notice.`,
     'needs-zip-code': `What happens to ${name} in ${year} differs within this county. Add your ZIP code.`,
     'not-offered': `The ${year} successor to ${name} is not offered to your household, for example because of an age limit. Check your renewal notice, or choose a new plan.`,
@@ -58,25 +61,28 @@ export function noteYear(offer: Offer | undefined, year: Year): Note[] {
     const text =
       year.assistance.enrollees.length === 0
         ? `There is no ${planYear} premium, because no one who needs coverage had been born yet.`
-        : `Your ${planYear} premium is unknown, because no stored rate fits your household and address in that year.`;
-    return [{ code: 'unknown-premium', text }];
+        : `Your ${planYear} premium is unknown, because we have no rate that fits your household and address in that year.`;
+    return [
+      { code: 'unknown-premium', text, values: { planYear, people: year.assistance.enrollees.length } },
+    ];
   }
   if (!knowsCredit(offer, year)) {
     const text = `Your ${planYear} tax credit cannot be calculated, so only the premium before the credit is known.`;
-    return [{ code: 'unknown-credit', text }];
+    return [{ code: 'unknown-credit', text, values: { planYear } }];
   }
-  const notes = (listNotes(offer, undefined) ?? []).map(({ code, text }) => ({
+  const notes = (listNotes(offer, undefined) ?? []).map(({ code, text, values }) => ({
     code,
     text: `${planYear}: ${text}`,
+    values: { ...values, planYear },
   }));
   const { credit, silverVariant } = year.assistance;
   if (credit?.amount === 0) {
-    const { detail } = toSubsidy(credit, silverVariant, undefined);
-    return [...notes, { code: 'no-credit', text: `${planYear}: ${detail}` }];
+    const { detail, status } = toSubsidy(credit, silverVariant, undefined);
+    return [...notes, { code: 'no-credit', text: `${planYear}: ${detail}`, values: { planYear, status } }];
   }
   if (offer.plan.kind.variant !== '00' || !credit?.amount) return notes;
   const text = `The ${planYear} plan is off-exchange, so it gets no tax credit.`;
-  return [...notes, { code: 'off-exchange', text }];
+  return [...notes, { code: 'off-exchange', text, values: { planYear } }];
 }
 
 /** Warns if the income does not fit the cost-sharing reductions that the household has. */
@@ -85,16 +91,22 @@ export function noteVariant({ kind }: PlanCard, { market, assistance }: Year): N
   if (variant === '00' || variant === '01' || variant === chooseVariant(kind, assistance.silverVariant))
     return [];
   const text = `Your ${market.planYear} plan is "${variantLabels[variant]}", which does not match the income and household used here. Your actual credit probably differed.`;
-  return [{ code: 'other-variant', text }];
+  return [{ code: 'other-variant', text, values: { planYear: market.planYear, variant } }];
 }
 
 export function noteHousehold(before: Year, now: Year): Note[] {
   const notes: Note[] = [];
-  const add = (code: string, text: string) => notes.push({ code, text });
   const [last, next] = [before.market.planYear, now.market.planYear];
+  const add = (code: RenewalNoteCode, text: string, values?: Note['values']) =>
+    notes.push({ code, text, values: { planYear: next, ...values } });
   const { income, previousIncome } = now.request;
-  const sameIncome = income !== undefined && previousIncome === undefined ? ', with the same income' : '';
-  add('year-younger', `Amounts for ${last} assume that everyone was a year younger${sameIncome}.`);
+  const isSameIncome = income !== undefined && previousIncome === undefined;
+  const sameIncome = isSameIncome ? ', with the same income' : '';
+  add(
+    'year-younger',
+    `Amounts for ${last} assume that everyone was a year younger${sameIncome}.`,
+    isSameIncome ? { income } : {},
+  );
   if (!before.request.people.every(needsCoverage))
     add('same-coverage', `Amounts for ${last} leave out the people who need no coverage in ${next}.`);
   if (before.assistance.credit !== undefined && !before.assistance.enrollees.every(isCreditEligible)) {
@@ -111,6 +123,7 @@ export function noteHousehold(before: Year, now: Year): Note[] {
     add(
       'different-people',
       `The premiums cover different people, because of a birth or a public program such as Medicaid or Medicare. Ages in ${last}: ${agesBefore.join(', ')}. In ${next}: ${agesNow.join(', ')}.`,
+      { agesBefore: agesBefore.join(', '), ages: agesNow.join(', ') },
     );
   }
   const unstated = Math.max(...agesNow) >= independentAge + minParentYears ? 'dependent' : 'self';

@@ -4,9 +4,11 @@ import { toWords } from './benefits.ts';
 export interface NamedService {
   readonly code: string;
   readonly name: string;
+  /** Everyday phrases, separated by commas. */
+  readonly words: string;
 }
 
-const services: readonly (readonly [code: string, name: string, everydayWords: string])[] = [
+const services = [
   ['primary-care', 'Primary care visit', 'pcp, family doctor, pediatrician, sick visit'],
   ['specialist', 'Specialist visit', 'cardiologist, dermatologist, gynecologist, neurologist'],
   [
@@ -14,9 +16,13 @@ const services: readonly (readonly [code: string, name: string, everydayWords: s
     'Mental health visit',
     'therapist, therapy, counseling, counselor, psychologist, psychiatrist',
   ],
-  ['generic-drugs', 'Generic drugs', 'rx, prescriptions, medications, medicines, pharmacy'],
-  ['preferred-brand-drugs', 'Preferred brand drugs', 'rx, prescriptions, medications, medicines, pharmacy'],
-  ['non-preferred-brand-drugs', 'Non-preferred brand drugs', ''],
+  ['generic-drugs', 'Generic drugs', 'rx, prescriptions, medications, medicines, pharmacy, diabetes'],
+  [
+    'preferred-brand-drugs',
+    'Preferred brand drugs',
+    'rx, prescriptions, medications, medicines, pharmacy, insulin, diabetes',
+  ],
+  ['non-preferred-brand-drugs', 'Non-preferred brand drugs', 'insulin'],
   ['specialty-drugs', 'Specialty drugs', 'biologics'],
   [
     'preventive-care',
@@ -40,7 +46,12 @@ const services: readonly (readonly [code: string, name: string, everydayWords: s
   ['infertility-treatment', 'Infertility treatment', 'fertility, ivf'],
   ['mental-health-inpatient', 'Mental health hospital stay', 'psychiatric hospital'],
   ['substance-use-outpatient', 'Substance use treatment', 'addiction, alcohol, rehab'],
-  ['medical-equipment', 'Durable medical equipment', 'wheelchair, cpap, crutches'],
+  [
+    'medical-equipment',
+    'Durable medical equipment',
+    'wheelchair, cpap, crutches, insulin pump, diabetes supplies',
+  ],
+  ['diabetes-education', 'Diabetes education', ''],
   ['hearing-aids', 'Hearing aids', ''],
   ['eye-exam-adult', 'Eye exam for adults', 'vision, optometrist, eye doctor'],
   ['eye-exam-child', 'Eye exam for children', 'vision, optometrist, eye doctor'],
@@ -52,21 +63,25 @@ const services: readonly (readonly [code: string, name: string, everydayWords: s
   ['basic-dental-child', 'Basic dental care for children', 'fillings, cavity'],
   ['major-dental-child', 'Major dental care for children', 'crowns, root canal'],
   ['orthodontia-child', 'Orthodontia for children', 'braces, orthodontist'],
-];
+] as const;
 
-export const namedServices: readonly NamedService[] = services.map(([code, name]) => ({ code, name }));
+export type NamedServiceCode = (typeof services)[number][0];
+
+export const namedServices: readonly NamedService[] = services.map(([code, name, words]) => ({
+  code,
+  name,
+  words,
+}));
 
 /** Returns the code itself for a service without a name here. */
-export const toServiceName = (code: string): string =>
-  namedServices.find((service) => service.code === code)?.name ?? code;
+export const toServiceName = (code: string, known = namedServices): string =>
+  known.find((service) => service.code === code)?.name ?? code;
 
 /** Returns the services for which each typed word begins a word of the name or of one everyday phrase. */
-export function findNamedServices(text: string): NamedService[] {
+export function findNamedServices(text: string, known = namedServices): NamedService[] {
   const typed = toWords(text);
   if (typed.length === 0) return [];
   const matches = (phrase: string) =>
     typed.every((start) => toWords(phrase).some((word) => word.startsWith(start)));
-  return services
-    .filter(([, name, words]) => [name, ...words.split(', ')].some(matches))
-    .map(([code, name]) => ({ code, name }));
+  return known.filter(({ name, words }) => [name, ...words.split(', ')].some(matches));
 }

@@ -15,7 +15,6 @@ export type GroupEmployee = Schemas['GroupEmployee'];
 export type Care = Schemas['Care'];
 export type CareYearName = Schemas['CareYearName'];
 export type Program = Schemas['Program'];
-export type Note = Schemas['Note'];
 
 /** A part of a response whose optional properties may also be undefined, which JSON leaves out. */
 type Sparse<Value> = Value extends readonly (infer Item)[]
@@ -28,6 +27,7 @@ type Sparse<Value> = Value extends readonly (infer Item)[]
       }
     : Value;
 
+export type Note = Sparse<Schemas['Note']>;
 export type Quote = Sparse<Schemas['Quote']>;
 export type QuoteItem = Sparse<Schemas['QuoteItem']>;
 export type Renewal = Sparse<Schemas['Renewal']>;

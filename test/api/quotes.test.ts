@@ -79,6 +79,7 @@ test("quotes the caller's county where only GeoNames disagrees, with a note", as
   expect(answer.assumptions).toContainEqual({
     code: 'other-county',
     text: expect.stringContaining('Dallas County'),
+    values: { county: 'Harris County, TX', listedIn: 'Dallas County, TX' },
   });
 });
 

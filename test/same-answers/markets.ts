@@ -151,7 +151,7 @@ const choices = fc.record({
   filter: rarely(one({ metalLevel: ['Silver'] }, { isHsaEligible: true }, { hasChildDental: true })),
   services: rarely(one(['primary-care', 'generic-drugs'])),
   sort: rarely(one('yearlyCost', 'worstCase', 'deductible')),
-  include: fc.subarray(['facets', 'careYears', 'previousPlans']),
+  include: fc.subarray(['facets', 'careYears', 'previousPlans', 'picks']),
 });
 const family = fc
   .tuple(

@@ -1514,7 +1514,7 @@ export interface components {
             /** @description Services whose cost sharing each item should show. */
             services?: components["schemas"]["ServiceCode"][];
             /**
-             * @description Lowest first, with unknown amounts last. Defaults to `netPremium`.
+             * @description Lowest first, with unknown amounts last. Ties in `yearlyCost` go to the lower worst case. Defaults to `netPremium`.
              * @enum {string}
              */
             sort?: "netPremium" | "premium" | "yearlyCost" | "worstCase" | "deductible" | "outOfPocketLimit";
@@ -1523,7 +1523,7 @@ export interface components {
             /** @description Maximum number of items to return. Defaults to 20. */
             limit?: number;
             /** @description `careYears` also adds `defaultPrices`. */
-            include?: ("facets" | "careYears" | "previousPlans")[];
+            include?: ("facets" | "careYears" | "previousPlans" | "picks")[];
         };
         /** @description Narrows the list, but never changes the credit. A list matches any of its values. */
         QuoteFilter: {
@@ -1597,6 +1597,18 @@ export interface components {
             code: string;
             /** @description A sentence for the shopper. */
             text: string;
+            values?: components["schemas"]["TextValues"];
+        };
+        /**
+         * @description The amounts and names in a text, so that a client can say it in another language. Amounts are in dollars.
+         * @example {
+         *       "distance": 440,
+         *       "limit": 86560,
+         *       "credit": 2145
+         *     }
+         */
+        TextValues: {
+            [key: string]: string | number;
         };
         Quote: {
             /** Format: int32 */
@@ -1626,6 +1638,12 @@ export interface components {
              * @description The number of plans that match the filter.
              */
             total: number;
+            /** @description Plans to start with, each once, with the lowest yearly cost, net premium and worst case. The filter does not apply. They are not recommendations. */
+            picks?: {
+                /** @description The amounts for which this plan was picked. */
+                lowest: ("yearlyCost" | "netPremium" | "worstCase")[];
+                item: components["schemas"]["QuoteItem"];
+            }[];
             /** @description Plans that these people may be able to buy, but that cannot be priced. The filter does not apply. */
             leftOut: {
                 objectId: string;
@@ -1750,7 +1768,13 @@ export interface components {
             silverVariantLabel: string;
             /** @description The calculation, with the source of each step. */
             steps: {
+                /**
+                 * @description Identifies the kind of step. Later versions may add kinds.
+                 * @example poverty-line
+                 */
+                code: string;
                 text: string;
+                values?: components["schemas"]["TextValues"];
                 source: string;
             }[];
         };
