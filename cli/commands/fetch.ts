@@ -37,6 +37,7 @@ export const fetchPlans = defineCommand(
         value: 'FOLDER',
         text: 'Publish the plans to this folder instead of importing them. Needs no server.',
       },
+      site: { value: 'FILE', text: "With --publish: the page's name, logo, color and contact." },
       'rating-areas': {
         value: 'FILE',
         text: 'The rating area of each county, for a state-based exchange that has several.',
@@ -78,7 +79,7 @@ export const fetchPlans = defineCommand(
         import('../publish/site.ts'),
         import('../fetch/publish-fetched.ts'),
       ]);
-      const site = await openSite(userPath(values.publish), signal);
+      const site = await openSite(userPath(values.publish), signal, values.site);
       const byHand = { command: ['publish', site.folder], options: org ? ['--org', org] : [] };
       const fetched = await fetchFiles(sets, { year, folder, ratingAreas, byHand, signal });
       return await publishFetched(site, fetched, year, org ?? defaultAccount.org, {
@@ -87,6 +88,7 @@ export const fetchPlans = defineCommand(
         removeMissing: values['remove-missing'],
       });
     }
+    if (values.site !== undefined) throw new UsageError('--site applies only to --publish.');
 
     const api = openApi(values, instance, env);
     // Fails before the downloads if Planbase is not running.

@@ -34,6 +34,10 @@ export const publish = defineCommand(
     options: {
       examples: { text: 'Publish the fictional market.' },
       serve: { text: 'Then show the site on this machine, until you press Ctrl-C.' },
+      site: {
+        value: 'FILE',
+        text: "JSON file with the page's name, logo, color and contact, which later runs keep. See docs/finder.md.",
+      },
       org: {
         value: 'ORG',
         text: 'Organization of the plans. Default: example.com; without files, from the token.',
@@ -54,7 +58,7 @@ export const publish = defineCommand(
     if (files.length === 0 && unused !== undefined)
       throw new UsageError(`--${unused} applies only to files.`);
     const signal = onInterrupt();
-    const site = await openSite(userPath(name), signal);
+    const site = await openSite(userPath(name), signal, values.site);
 
     let code: number;
     if (files.length > 0 || values.examples) {

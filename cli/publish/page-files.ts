@@ -2,6 +2,7 @@
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { root } from '../../local/program.ts';
+import type { SiteConfig } from '../../src/explore/site/site.ts';
 import { isFileName, toFileName } from '../../src/published/format.ts';
 import type { Target } from './target.ts';
 
@@ -30,8 +31,14 @@ function toFolderName(files: Files): Promise<string> {
 /** Returns the name of the scripts' folder in the text of an `index.html`. */
 export const findScripts = (html: string): string | undefined => /"page\/([a-z]+)\//.exec(html)?.[1];
 
+/** Returns the attribute with the site's configuration: the given one, or else that of the previous page. */
+export const toSiteAttribute = (config: SiteConfig | undefined, previousHtml = ''): string =>
+  config === undefined
+    ? (/ data-site="[^"]*"/.exec(previousHtml)?.[0] ?? '')
+    : ` data-site="${Bun.escapeHTML(JSON.stringify(config))}"`;
+
 /** Returns the name of the scripts' folder. */
-export async function writePage(target: Target): Promise<string> {
+export async function writePage(target: Target, siteAttribute: string): Promise<string> {
   const source = join(root, 'src/explore');
   const counties = await readFile(join(root, 'src/places/generated/counties.json'));
   const files: Files = [...(await readFiles(join(source, 'generated'))), ['counties.json', counties]];
@@ -41,7 +48,7 @@ export async function writePage(target: Target): Promise<string> {
     .replace('<title>', `<meta http-equiv="Content-Security-Policy" content="${policy}">\n<title>`)
     .replace(/<link rel="icon".*>/, '<link rel="icon" href="data:,">')
     .replaceAll('"explore/', `"page/${name}/`)
-    .replace('<body>', `<body ${pageMark}>`);
+    .replace('<body>', () => `<body ${pageMark}${siteAttribute}>`);
   await target.write('index.html', Buffer.from(html));
   return name;
 }

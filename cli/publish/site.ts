@@ -7,12 +7,14 @@ import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { CliError } from '../../local/cli-error.ts';
 import { withLock } from '../../local/lock.ts';
+import { readSiteConfig } from '../../src/config/site.ts';
 import { Failure } from '../../src/lib/failure.ts';
 import { type Folder, openFolder } from '../../src/published/folder.ts';
 import { manifestPath } from '../../src/published/format.ts';
+import { userPath } from '../user-path.ts';
 import { DataFiles } from './data-files.ts';
 import type { Edition } from './edition.ts';
-import { findScripts, keepOnlyScripts, pageMark, writePage } from './page-files.ts';
+import { findScripts, keepOnlyScripts, pageMark, toSiteAttribute, writePage } from './page-files.ts';
 import { toFolder, writeManifest } from './target.ts';
 
 export interface Site {
@@ -28,8 +30,13 @@ export interface Site {
   publish(edition: Edition, others: 'keep' | 'remove'): Promise<Folder>;
 }
 
-/** Changes nothing. Throws a CliError if the folder is damaged, or has a page that `publish` did not write. */
-export async function openSite(folder: string, signal: AbortSignal): Promise<Site> {
+/**
+ * Changes nothing. Throws a CliError if the folder is damaged, or has a page that `publish` did not write.
+ *
+ * @param configPath the page's name, logo and so on; without it, those of the previous run stay
+ */
+export async function openSite(folder: string, signal: AbortSignal, configPath?: string): Promise<Site> {
+  const config = configPath === undefined ? undefined : await readSiteConfig(userPath(configPath));
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
     throw new CliError(`${folder} is not a folder. Name the folder to write first, and then the files.`);
   const target = toFolder(folder, signal);
@@ -54,7 +61,7 @@ export async function openSite(folder: string, signal: AbortSignal): Promise<Sit
     const manifest = await edition.write(files, kept, previous?.manifest);
     // Also finds damage in the markets that are kept, before visitors do.
     const names = await files.list(manifest.contents);
-    const scripts = await writePage(target);
+    const scripts = await writePage(target, toSiteAttribute(config, page));
     await writeManifest(target, manifest);
     // A file that this run has replaced may have been damaged. Then what it led to stays.
     const former = previous && (await files.list(previous.manifest.contents).catch(() => undefined));

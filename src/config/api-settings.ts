@@ -1,4 +1,4 @@
-import { integer, networks, organization, origins } from './fields.ts';
+import { integer, networks, organization, origins, text } from './fields.ts';
 import { optional, setting } from './setting.ts';
 
 const gib = 1_073_741_824;
@@ -64,6 +64,17 @@ export const requestSettings = {
     'PUBLIC_ORG',
     organization,
     'Organization whose current plans are [public](sign-in.md#public-plans)',
+  ),
+  siteConfig: optional(
+    'SITE_CONFIG',
+    text,
+    "Path of a file with the plan finder's [name, logo, color and contact](finder.md#make-it-your-own)",
+  ),
+  frameOrigins: setting(
+    'FRAME_ORIGINS',
+    origins,
+    'none',
+    'Sites that can show the plan finder in a frame, without sign-in',
   ),
   requestsPerAddress: setting(
     'REQUESTS_PER_ADDRESS',

@@ -1,6 +1,7 @@
 import type { IssuerKeys } from '../auth/issuer-keys.ts';
 import { createPublicAccess } from '../auth/public-access.ts';
 import { createSignIn } from '../auth/sign-in.ts';
+import { readSiteConfig } from '../config/site.ts';
 import { type Config, sharedSettings } from '../config.ts';
 import { openSearch } from '../es/client.ts';
 import { watchLiveFields } from '../es/live-fields.ts';
@@ -135,6 +136,8 @@ export async function runApi(
     documentation: await readDocumentation({
       clientId: config.authDocsClientId,
       publicOrg,
+      site: config.siteConfig === undefined ? undefined : await readSiteConfig(config.siteConfig),
+      frameOrigins: config.frameOrigins,
       signIn: createSignIn(config.authIssuer, config.authRequestParameters),
       logger,
     }),

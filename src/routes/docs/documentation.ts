@@ -2,6 +2,7 @@ import { readdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { type AnyElysia, Elysia } from 'elysia';
 import type { SignIn } from '../../auth/sign-in.ts';
+import type { SiteConfig } from '../../explore/site/site.ts';
 import type { ProtocolOptions } from '../protocol.ts';
 import {
   type ContractDocument,
@@ -30,6 +31,9 @@ export interface DocumentationOptions {
   readonly signIn: () => Promise<SignIn>;
   /** The organization whose plans the explorer may show without a sign-in. */
   readonly publicOrg?: string | undefined;
+  readonly site?: SiteConfig | undefined;
+  /** The sites that may frame the explorer. Its script then shows only what needs no sign-in. */
+  readonly frameOrigins?: readonly string[];
   readonly logger: { warn(fields: object, message: string): void };
 }
 
@@ -99,7 +103,10 @@ export async function readDocumentation(
   };
   const currentPage = memoize((found) => represent(html, pagePolicy(found)));
   const currentExplorer = memoize((found) =>
-    represent(toExplorerPage(explorer, found, { clientId, scopes }, options.publicOrg), pagePolicy(found)),
+    represent(
+      toExplorerPage(explorer, found, { clientId, scopes }, options),
+      pagePolicy(found, options.frameOrigins),
+    ),
   );
   const currentContract = memoize((found) => represent(JSON.stringify(contractFor(contract, found))));
   const currentJson = memoize((found) => represent(JSON.stringify(withIssuer(stored, found), null, 2)));

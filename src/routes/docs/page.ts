@@ -1,5 +1,6 @@
 import { swagger } from '@elysiajs/swagger';
 import type { SignIn } from '../../auth/sign-in.ts';
+import type { SiteConfig } from '../../explore/site/site.ts';
 import type { ContractDocument } from './contract.ts';
 
 /** How a page signs users in. */
@@ -57,18 +58,18 @@ export async function createPage({ info }: ContractDocument, { clientId, scopes 
  * Returns the page's Content-Security-Policy: everything is loaded from this server, except that the issuer exchanges
  * codes for tokens. Swagger UI's style sheet contains its images.
  */
-export function pagePolicy(signIn: SignIn | undefined): string {
+export function pagePolicy(signIn: SignIn | undefined, frameOrigins: readonly string[] = []): string {
   const issuer = signIn === undefined ? '' : ` ${new URL(signIn.tokenUrl).origin}`;
-  return `default-src 'self'; img-src 'self' data:; connect-src 'self'${issuer}; object-src 'none'; ${commonPolicy}`;
+  return `default-src 'self'; img-src 'self' data:; connect-src 'self'${issuer}; object-src 'none'; ${commonPolicy}; frame-ancestors ${frameOrigins.join(' ') || "'none'"}`;
 }
 
-const commonPolicy = "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+const commonPolicy = "base-uri 'none'; form-action 'none'";
 
 /**
  * The policy of the page to which the issuer redirects after sign-in, and which passes the code to the page that opened
  * it.
  */
-export const redirectPolicy = `default-src 'none'; script-src 'self'; ${commonPolicy}`;
+export const redirectPolicy = `default-src 'none'; script-src 'self'; ${commonPolicy}; frame-ancestors 'none'`;
 
 /** The policy of the worker that converts files: it calls the API, and packs workbooks in workers that it creates itself. */
 export const filesPolicy = "default-src 'none'; connect-src 'self'; worker-src blob:; frame-ancestors 'none'";
@@ -78,7 +79,7 @@ export function toExplorerPage(
   html: string,
   signIn: SignIn | undefined,
   { clientId, scopes }: SignInOptions,
-  publicOrg: string | undefined,
+  { publicOrg, site }: { readonly publicOrg?: string | undefined; readonly site?: SiteConfig | undefined },
 ): string {
   const settings = {
     'authorization-url': signIn?.authorizationUrl ?? '',
@@ -86,6 +87,7 @@ export function toExplorerPage(
     'client-id': clientId,
     scopes: scopes.join(' '),
     ...(publicOrg !== undefined && { 'public-org': publicOrg }),
+    ...(site !== undefined && { site: JSON.stringify(site) }),
   };
   const attributes = Object.entries(settings).map(
     ([name, value]) => `data-${name}="${Bun.escapeHTML(value)}"`,
