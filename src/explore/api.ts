@@ -1,6 +1,7 @@
 import createClient from 'openapi-fetch';
 import { useEffect, useState } from 'preact/hooks';
 import type { components, paths } from '../routes/generated/types.ts';
+import { say, t } from './language/language.ts';
 import { forgetToken, isPublished, readToken } from './session.ts';
 
 type Schemas = components['schemas'];
@@ -42,7 +43,7 @@ export async function take<Value>(
   const faults = errors
     .filter((each) => each.detail !== detail)
     .map((each) => `${each.pointer ?? ''} ${each.detail}`);
-  throw new Error(`${title}. ${faults.slice(0, 3).join('; ') || detail}`);
+  throw new Error(say.failure(`${title}. ${faults.slice(0, 3).join('; ') || detail}`));
 }
 
 type ListQuery = NonNullable<paths['/v1/plans']['get']['parameters']['query']>;
@@ -54,7 +55,7 @@ export const listPlans = (query: ListQuery, signal: AbortSignal | null = null) =
 /** Says why something failed. A browser throws a `TypeError` if there is no answer. */
 export const toReason = (error: unknown): string =>
   error instanceof TypeError
-    ? 'The server is not responding. Check your connection.'
+    ? t('The server is not responding. Check your connection.')
     : (error as Error).message;
 
 /** The state of something that is being loaded. The last value stays until there is a new one. */

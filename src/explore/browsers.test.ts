@@ -7,7 +7,7 @@ import { readdirSync } from 'node:fs';
 import data from '@mdn/browser-compat-data' with { type: 'json' };
 import { parse } from 'acorn';
 
-/** The versions of December 2023, as docs/quotes.md names them. */
+/** The versions of December 2023, as docs/finder.md names them. */
 const oldest = { chrome: 120, edge: 120, firefox: 121, safari: 17.2, safari_ios: 17.2 };
 
 /** Names that a script may mention although some browser lacks them. */
@@ -49,7 +49,8 @@ function listTooNew(script: string): string[] {
   const isDot = (at: number) => ['.', '?.'].includes(tokens[at]?.type.label);
   const names = tokens.flatMap(({ type, value }, at) => {
     if (type.label !== 'name' && type.keyword === undefined) return [];
-    if (!isDot(at - 1)) return /^[A-Z]\w{3}/.test(value) ? [value] : [];
+    const isKey = ['{', ','].includes(tokens[at - 1]?.type.label) && tokens[at + 1].type.label === ':';
+    if (!isDot(at - 1)) return !isKey && /^[A-Z]\w{3}/.test(value) ? [value] : [];
     return [`${tokens[at - 2].value}.${value}`, ...(tokens[at + 1].type.label === '(' ? [`.${value}`] : [])];
   });
   return [...new Set(names)].filter((name) => unsupported.has(name) && !supported.has(name)).sort();

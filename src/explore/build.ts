@@ -28,8 +28,8 @@ async function bundle(name: string, outputName: string, splitting: boolean): Pro
 }
 
 /**
- * Returns the text of each file in `generated/`. The page loads `main.js` and `main-….js` at once, `tools-….js` for a view
- * that needs a sign-in, and the worker `files.js` when somebody opens or saves a file.
+ * Returns the text of each file in `generated/`. The page loads `main.js` and `main-….js` at once, the other scripts when
+ * a view or a language needs them, and the worker `files.js` when somebody opens or saves a file.
  */
 export async function build(): Promise<Readonly<Record<string, string>>> {
   const outputs = [

@@ -1,10 +1,10 @@
 /** Controls that narrow or sort a list. Each one is a parameter of the address. */
-
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { t } from './language/language.ts';
 import { navigate, type Query, toHref } from './location.ts';
 import { toggle } from './search/search.ts';
-import { closeSheet, Sheet } from './sheet.tsx';
+import { Sheet } from './sheet.tsx';
 
 type Counts = readonly { readonly value: string; readonly count: number }[];
 
@@ -24,11 +24,8 @@ export function FilterSheet(given: { readonly count: string; readonly children: 
     return () => phone.removeEventListener('change', update);
   }, []);
   return isPhone ? (
-    <Sheet id="filters" label="Filters">
+    <Sheet id="filters" label="Filters" done={`Show ${given.count}`}>
       {given.children}
-      <button class="go" type="button" onClick={closeSheet}>
-        Show {given.count}
-      </button>
     </Sheet>
   ) : (
     <section class="filters" aria-label="Filters">
@@ -68,10 +65,10 @@ export function Choices(
     readonly title: string;
     readonly counts: Counts | undefined;
     /** How to call the values. */
-    readonly names?: Readonly<Record<string, string>>;
+    readonly toName?: (value: string) => string;
   },
 ) {
-  const { query, name, counts = [], names = {} } = given;
+  const { query, name, counts = [], toName = String } = given;
   const missing = query.getAll(name).filter((value) => counts.every((each) => each.value !== value));
   // Not by count, which would move a box when it is checked.
   const values = [...counts, ...missing.map((value) => ({ value, count: 0 }))].toSorted(
@@ -83,14 +80,7 @@ export function Choices(
       <legend>{given.title}</legend>
       <ul>
         {values.map(({ value, count }) => (
-          <Tick
-            key={value}
-            query={query}
-            name={name}
-            value={value}
-            text={names[value] ?? value}
-            count={count}
-          />
+          <Tick key={value} query={query} name={name} value={value} text={toName(value)} count={count} />
         ))}
       </ul>
     </fieldset>
@@ -106,7 +96,7 @@ export function Amount({ query, name, text }: Control & { readonly text: string 
         type="number"
         min={0}
         step="any"
-        placeholder="Any"
+        placeholder={t('Any')}
         value={query.get(name) ?? ''}
         onChange={({ currentTarget }) =>
           currentTarget.reportValidity() && change({ [name]: currentTarget.value })
@@ -120,11 +110,11 @@ export function SortBy(given: { readonly sorts: Readonly<Record<string, string>>
   return (
     <span class="row push">
       <label for="sort" class="wide">
-        Sort by
+        {t('Sort by')}
       </label>
       <select
         id="sort"
-        aria-label="Sort by"
+        aria-label={t('Sort by')}
         value={given.value}
         onChange={({ currentTarget }) => change({ sort: currentTarget.value })}
       >

@@ -9,9 +9,11 @@ export function readAges(query: URLSearchParams): number[] {
   return ages.length === 0 ? [defaultAge] : ages;
 }
 
+const publicNames = ['county', 'zipCode', 'age', 'needsNoCoverage', 'self', 'spouse', 'dependent', 'lang'];
+
 /** Returns what a new search keeps: who looks for a plan, and where. */
 export const keepHousehold = (query: URLSearchParams): URLSearchParams =>
-  pick(query, (name) => ['county', 'zipCode', 'age', ...privateNames].includes(name));
+  pick(query, (name) => [...publicNames, ...privateNames].includes(name));
 
 /** Returns the name of the county in the address, such as `Harris County, TX`; empty without one. */
 export function useHousehold(query: URLSearchParams): { readonly place: string } {

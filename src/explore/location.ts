@@ -19,6 +19,9 @@ export const privateNames = [
   'care',
   'services',
   'usesTobacco',
+  'isPregnant',
+  'getsNoCredit',
+  'hasExemption',
   'isTribalMember',
   'hasNoProgram',
 ];
@@ -77,9 +80,38 @@ export function focusContent(): void {
   scrollTo(0, 0);
 }
 
-/** Returns what somebody reads from the top: another view or page of the list. */
+/** The plan at which somebody has left the finder's list, and where it was on the screen. */
+let place: { readonly list: string; readonly name: string; readonly top: number } | undefined;
+
+function toList(): string {
+  const query = toQuery({ view: '', plan: '', compare: '', lang: '' });
+  query.sort();
+  return `${query}`;
+}
+
+const listPlaces = () => [...document.querySelectorAll<HTMLElement>('[data-place]')];
+
+function rememberPlace(link: Element): void {
+  const card =
+    link.closest<HTMLElement>('[data-place]') ??
+    listPlaces().find((each) => each.getBoundingClientRect().top >= 0);
+  if (card)
+    place = { list: toList(), name: card.dataset['place'] ?? '', top: card.getBoundingClientRect().top };
+}
+
+/** Scrolls back to where somebody has left this list. The browser cannot, because the list arrives too late for it. */
+export function returnToPlace(): void {
+  const card = listPlaces().find(({ dataset }) => dataset['place'] === place?.name);
+  if (card && place?.list === toList()) {
+    scrollBy(0, card.getBoundingClientRect().top - place.top);
+    card.querySelector('a')?.focus({ preventScroll: true });
+  }
+  place = undefined;
+}
+
+/** Returns what somebody reads from the top: another view, household or page of a list. */
 const toView = (query: URLSearchParams): string =>
-  JSON.stringify(['view', 'list', 'plan', 'cursor', 'page'].map((name) => query.getAll(name)));
+  JSON.stringify(['view', 'list', 'plan', 'cursor', 'page', 'age'].map((name) => query.getAll(name)));
 
 /** Returns the parameters of the page, and renders again when they change. */
 export function useQuery(): URLSearchParams {
@@ -89,10 +121,12 @@ export function useQuery(): URLSearchParams {
     const { signal } = ended;
     const update = () => setQuery(readQuery());
     const follow = (event: MouseEvent) => {
-      const href = event.target instanceof Element ? event.target.closest('a')?.getAttribute('href') : '';
+      const link = event.target instanceof Element ? event.target.closest('a') : null;
+      const href = link?.getAttribute('href');
       const isPlain = !(event.ctrlKey || event.metaKey || event.shiftKey || event.button !== 0);
-      if (!href?.startsWith('#') || !isPlain) return;
+      if (!link || !href?.startsWith('#') || !isPlain) return;
       event.preventDefault();
+      rememberPlace(link);
       const before = toView(readQuery());
       navigate(href);
       if (toView(readQuery()) !== before) focusContent();

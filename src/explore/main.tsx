@@ -1,15 +1,16 @@
 import { render } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLoaded } from './api.ts';
-import { Compare } from './compare/compare.tsx';
-import { DataSource } from './data-source.tsx';
 import { Finder } from './finder/finder.tsx';
-import { keepHousehold } from './household.ts';
-import { adoptAddress, focusContent, toHref, useQuery } from './location.ts';
-import { Loaded } from './parts.tsx';
-import { PlanView } from './plan/plan.tsx';
+import { Footer, Header } from './frame.tsx';
+import { Glossary } from './glossary.tsx';
+import { surviveTranslation } from './language/browser-translation.ts';
+import { loadWords, readLanguage, say, speak, t } from './language/language.ts';
+import { adoptAddress, focusContent, useQuery } from './location.ts';
+import { Loaded, OutLink } from './parts.tsx';
 import { isSearch } from './search/search.ts';
-import { finishSignIn, isPublic, isPublished, mayHave, readToken, signIn, signOut } from './session.ts';
+import { finishSignIn, isFramed, isPublic, isPublished, readToken, signIn } from './session.ts';
+import { site } from './site/current.ts';
 
 const serverViews = ['files', 'follow'];
 const toolViews = ['census', 'position', ...serverViews];
@@ -19,76 +20,28 @@ function App(given: { readonly failure: string | undefined }) {
   const startSignIn = () => signIn().catch((error) => setFailure(String(error)));
   const query = useQuery();
   const isSignedIn = readToken() !== null;
-  const view = query.get('view');
-  const isTool = toolViews.includes(view ?? '');
-  const needsServer = serverViews.includes(view ?? '') || (!isTool && isSearch(query));
-  const isAllowed = isPublished ? !needsServer : isSignedIn || (isPublic && !isTool && !isSearch(query));
-  const toCurrent = (isCurrent: boolean) => (isCurrent ? 'page' : undefined);
+  const view = query.get('view') ?? '';
+  const isTool = toolViews.includes(view);
+  const isShopping = !isTool && !isSearch(query);
+  const needsServer = serverViews.includes(view) || (!isTool && isSearch(query));
+  const isAllowed = isPublished ? !needsServer : isSignedIn || (isPublic && isShopping);
+  const onSignIn = isAllowed && !(isSignedIn || isPublished || isFramed) ? startSignIn : undefined;
+  // Only the shopper's views are translated.
+  const language = isShopping ? readLanguage(query) : 'en';
+  const words = useLoaded(() => loadWords(language), language);
+  if (words.value === undefined && words.error === undefined) return null;
+  speak(isShopping ? words.value : undefined);
+  document.documentElement.lang = say.language;
   return (
     <>
       <button class="skip" type="button" onClick={focusContent}>
-        Skip to content
+        {t('Skip to content')}
       </button>
-      <header>
-        <nav class="top" aria-label="Main">
-          <a class="brand" href={`#${keepHousehold(query)}`}>
-            <svg viewBox="0 0 24 24" aria-hidden="true">
-              <path d="M4 6h16M4 12h10M4 18h16" />
-              <circle cx="19" cy="12" r="1.5" />
-            </svg>
-            Planbase
-          </a>
-          {isSignedIn && (
-            <>
-              <a href={`#${keepHousehold(query)}`} aria-current={toCurrent(!isTool && !isSearch(query))}>
-                Find<span class="wide"> plans</span>
-              </a>
-              <a href="#list=all" aria-current={toCurrent(!isTool && isSearch(query))}>
-                Search<span class="wide"> all plans</span>
-              </a>
-              <a href="#view=census" aria-current={toCurrent(view === 'census')}>
-                Employers
-              </a>
-              <a href="#view=position" aria-current={toCurrent(view === 'position')}>
-                Market<span class="wide"> position</span>
-              </a>
-              <a
-                href={toHref({ view: 'files', list: 'all' }, query)}
-                aria-current={toCurrent(view === 'files')}
-              >
-                Files
-              </a>
-              {mayHave('plans:admin') && (
-                <a href="#view=follow" aria-current={toCurrent(view === 'follow')}>
-                  Operations
-                </a>
-              )}
-              <button class="chip" type="button" onClick={signOut}>
-                Sign out
-              </button>
-            </>
-          )}
-          {isPublished && (
-            <>
-              <a href="#view=census" aria-current={toCurrent(view === 'census')}>
-                Employers
-              </a>
-              <a href="#view=position" aria-current={toCurrent(view === 'position')}>
-                Market<span class="wide"> position</span>
-              </a>
-            </>
-          )}
-          {!isSignedIn && !isPublished && isAllowed && (
-            <button class="chip" type="button" onClick={startSignIn}>
-              Sign in
-            </button>
-          )}
-        </nav>
-      </header>
+      <Header query={query} isShopping={isShopping} onSignIn={onSignIn} />
       <main id="main" tabIndex={-1}>
-        {failure !== undefined && (
+        {(failure ?? words.error) !== undefined && (
           <p role="alert" class="note banner">
-            {failure}
+            {failure ?? words.error}
           </p>
         )}
         {isAllowed ? (
@@ -98,32 +51,38 @@ function App(given: { readonly failure: string | undefined }) {
         ) : (
           <SignIn onClick={startSignIn} />
         )}
-        {isPublished && <DataSource />}
       </main>
-      <footer class="paper">
-        Planbase, {new Date().toLocaleDateString([], { dateStyle: 'long' })}. {location.href}
-      </footer>
+      <Footer onSignIn={onSignIn} />
+      <Glossary />
     </>
   );
 }
 
-function View({ query }: { readonly query: URLSearchParams }) {
-  const id = query.get('plan');
+const scripts = { tools: () => import('./tools.tsx'), details: () => import('./details.tsx') };
+
+function findScript(query: URLSearchParams): keyof typeof scripts | undefined {
   const view = query.get('view') ?? '';
-  if (toolViews.includes(view)) return <LoadedTool query={query} />;
-  if (view === 'compare') return <Compare query={query} />;
-  if (id !== null) return <PlanView key={id} query={query} id={id} />;
-  return isSearch(query) ? <LoadedTool query={query} /> : <Finder query={query} />;
+  if (toolViews.includes(view)) return 'tools';
+  if (view === 'compare' || query.has('plan')) return 'details';
+  return isSearch(query) ? 'tools' : undefined;
 }
 
-/** After an upgrade, the server no longer has the script that this page asks for. */
-const loadTools = () =>
-  import('./tools.tsx').catch(() => {
-    throw new Error('This view could not be loaded. Check your connection, and reload the page.');
-  });
+function View({ query }: { readonly query: URLSearchParams }) {
+  const script = findScript(query);
+  return script === undefined ? (
+    <Finder query={query} />
+  ) : (
+    <LoadedView key={script} script={script} query={query} />
+  );
+}
 
-function LoadedTool({ query }: { readonly query: URLSearchParams }) {
-  return <Loaded of={useLoaded(loadTools, '')}>{({ Tool }) => <Tool query={query} />}</Loaded>;
+function LoadedView(given: { readonly script: keyof typeof scripts; readonly query: URLSearchParams }) {
+  const load = () =>
+    scripts[given.script]().catch(() => {
+      // After an upgrade, the server no longer has the script that this page asks for.
+      throw new Error(t('This view could not be loaded. Check your connection, and reload the page.'));
+    });
+  return <Loaded of={useLoaded(load, '')}>{(loaded) => <loaded.View query={given.query} />}</Loaded>;
 }
 
 function NeedsServer() {
@@ -141,11 +100,14 @@ function NeedsServer() {
 function SignIn({ onClick }: { readonly onClick: () => void }) {
   return (
     <div class="card empty welcome">
-      <h1>Find the health plan that fits</h1>
-      <p>See your monthly premium after the tax credit, and what a year of care would cost in each plan.</p>
-      <button class="go" type="button" onClick={onClick}>
-        Sign in
-      </button>
+      <h1>{t('Find a health plan')}</h1>
+      {isFramed ? (
+        <OutLink href={location.href}>{t('Open this page in a new tab to sign in')}</OutLink>
+      ) : (
+        <button class="go" type="button" onClick={onClick}>
+          {t('Sign in')}
+        </button>
+      )}
     </div>
   );
 }
@@ -155,4 +117,9 @@ const failure = await finishSignIn().then(
   (error: unknown) => String(error),
 );
 adoptAddress();
+if (site.color !== undefined) {
+  document.documentElement.classList.add('branded');
+  document.documentElement.style.setProperty('--brand', site.color);
+}
+surviveTranslation(document.body);
 render(<App failure={failure} />, document.body);

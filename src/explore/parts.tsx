@@ -1,10 +1,13 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { ChangeLine } from '../plan/describe.ts';
-import { parseObjectId, variantLabels } from '../plan/id.ts';
+import { parseObjectId } from '../plan/id.ts';
 import type { QuoteItem } from '../plan/types.ts';
 import type { Loading } from './api.ts';
+import { type Text, t } from './language/language.ts';
+import { toLevelName, toVariantLabel } from './language/levels.ts';
 import { type Query, toHref } from './location.ts';
+import { siteName } from './site/current.ts';
 
 /** A link to another state of the page. */
 export function Link(given: {
@@ -17,6 +20,15 @@ export function Link(given: {
       {given.children}
     </a>
   );
+}
+
+/** A link to another site. It opens in a new tab, so that the quote stays. */
+export function OutLink(given: {
+  readonly href: string;
+  readonly class?: string;
+  readonly children: ComponentChildren;
+}) {
+  return <a {...given} rel="noreferrer" target="_blank" />;
 }
 
 /** Shows what was loaded, or why it was not. An earlier value stays meanwhile, dimmed if it takes long. */
@@ -33,11 +45,11 @@ export function Loaded<Value>({
         <p role="alert" class="card note part row">
           {error}
           <button type="button" onClick={retry}>
-            Try again
+            {t('Try again')}
           </button>
         </p>
       )}
-      {value === undefined && error === undefined && <p class="soft">Loading…</p>}
+      {value === undefined && error === undefined && <p class="soft">{t('Loading…')}</p>}
       {value !== undefined && <div aria-busy={isOld}>{children(value)}</div>}
     </>
   );
@@ -67,21 +79,11 @@ export function Pages({ page, last }: { readonly page: number; readonly last: nu
 /** Names the view in the title of the window, and so in the history and in bookmarks. */
 export function useTitle(title: string): void {
   useEffect(() => {
-    document.title = `${title} – Planbase`;
+    document.title = `${title} – ${siteName}`;
   }, [title]);
 }
 
 const levels = ['bronze', 'silver', 'gold', 'platinum'];
-
-const labels: Readonly<Record<string, string>> = {
-  ...variantLabels,
-  High: 'Dental (high)',
-  Low: 'Dental (low)',
-};
-
-/** Returns undefined for the usual variant. */
-export const toVariantLabel = (variant = '01'): string | undefined =>
-  variant === '01' ? undefined : labels[variant];
 
 /** Returns the id that a plan has at its insurer. */
 export const toShownId = (objectId: string): string => parseObjectId(objectId)?.id ?? objectId;
@@ -90,10 +92,11 @@ export const toShownId = (objectId: string): string => parseObjectId(objectId)?.
 export function Metal(given: { readonly level: string | undefined; readonly variant?: string | undefined }) {
   const { level } = given;
   const label = toVariantLabel(given.variant);
-  if (level === 'Silver' && label?.startsWith(level)) return <Level level={level} text={label} />;
+  if (level === 'Silver' && label?.startsWith(toLevelName(level)))
+    return <Level level={level} text={label} />;
   return (
     <>
-      {level !== undefined && <Level level={level} text={labels[level] ?? level} />}
+      {level !== undefined && <Level level={level} text={toLevelName(level)} />}
       {label !== undefined && <span class="metal other">{label}</span>}
     </>
   );
@@ -114,27 +117,25 @@ function Level({ level, text }: { readonly level: string; readonly text: string 
   );
 }
 
-const documentNames: Readonly<Record<string, string>> = {
+const documentNames = {
   sbc: 'Summary of Benefits and Coverage (SBC)',
   formulary: 'Drug list (formulary)',
   providerDirectory: 'Provider directory',
   network: 'Provider directory',
   brochure: 'Brochure',
-};
+} as const satisfies Record<string, Text>;
 
-export function DocumentLinks(given: {
-  readonly documents: QuoteItem['documents'];
-  readonly class?: string;
-}) {
+const toDocumentName = (kind: string): string =>
+  Object.hasOwn(documentNames, kind) ? t(documentNames[kind as keyof typeof documentNames]) : kind;
+
+export function DocumentLinks(given: { readonly documents: QuoteItem['documents'] }) {
   const documents = Object.entries(given.documents ?? {});
   if (documents.length === 0) return null;
   return (
-    <ul class={given.class}>
+    <ul>
       {documents.map(([kind, address]) => (
         <li key={kind}>
-          <a href={address} rel="noreferrer" target="_blank">
-            {documentNames[kind] ?? kind}
-          </a>
+          <OutLink href={address}>{toDocumentName(kind)}</OutLink>
         </li>
       ))}
     </ul>

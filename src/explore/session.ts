@@ -31,7 +31,11 @@ export const isPublic = document.body.dataset['publicOrg'] !== undefined;
 /** Whether the page is in a folder of static files, where nobody signs in. */
 export const isPublished = document.body.dataset['published'] !== undefined;
 
-export const readToken = (): string | null => (isPublished ? null : sessionStorage.getItem('token'));
+/** A site that frames the page could trick a user into clicks, so nobody is ever signed in there. */
+export const isFramed = self !== top;
+
+export const readToken = (): string | null =>
+  isPublished || isFramed ? null : sessionStorage.getItem('token');
 
 /** Whether the token may have a scope: that of some issuers does not say. */
 export function mayHave(name: string): boolean {
@@ -83,7 +87,7 @@ export async function signIn(): Promise<void> {
 /** Stores the token, or exchanges the code for one, if the issuer has just sent the user back. */
 export async function finishSignIn(): Promise<void> {
   const answer = new URLSearchParams(location.hash.slice(1) || location.search);
-  const stored = sessionStorage.getItem('attempt');
+  const stored = isFramed ? null : sessionStorage.getItem('attempt');
   if (stored === null || !['code', 'id_token', 'error'].some((name) => answer.has(name))) return;
   sessionStorage.removeItem('attempt');
   // Written by `signIn`.

@@ -5,7 +5,7 @@ import { Operate } from './operate.tsx';
 import { PositionView } from './position/position.tsx';
 import { SearchView } from './search/view.tsx';
 
-export function Tool({ query }: { readonly query: URLSearchParams }) {
+export function View({ query }: { readonly query: URLSearchParams }) {
   const view = query.get('view');
   if (view === 'census') return <CensusView />;
   if (view === 'files') return <Files query={query} />;

@@ -20,15 +20,15 @@ test('signs in, and returns to the link that was opened, with its income', async
   await open('county=48201&age=40&planYear=2026&metalLevel=Silver#income=30000');
   await signIn(page, org);
   await heading('2 plans').waitFor();
-  await page.getByText('Age 40 · Income $30,000').first().waitFor();
+  await page.getByText('Age 40 · $30,000 a year').first().waitFor();
   await page.getByText('The benchmark premium is unknown').waitFor();
 });
 
 test('asks for the ZIP code where it matters', async () => {
   await open('county=06037&age=40&planYear=2026');
-  await page.getByText('2 other plans could not be priced').waitFor();
+  await page.getByText('We could not price 2 plans').waitFor();
   await page.getByLabel('Enter your ZIP code').fill('90012');
-  await page.getByRole('button', { name: 'Update' }).click();
+  await page.keyboard.press('Enter');
   await heading('2 plans').waitFor();
 });
 

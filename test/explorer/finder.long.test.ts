@@ -32,7 +32,6 @@ const link = (name: string) => page.getByRole('link', { name, exact: true });
 const offers = page.getByRole('list', { name: /^\d+ plans?$/ }).locator('> li');
 const offer = (name: string) => offers.filter({ has: link(name) });
 const names = () => offers.getByRole('heading').allInnerTexts();
-const reduced = page.getByRole('region', { name: 'You may also get Silver 94 plans' });
 const untilCurrent = () => page.waitForFunction("document.querySelector('[aria-busy=true]') === null");
 const open = (query: string) => page.goto(`${url}/explore?${query}`);
 
@@ -46,27 +45,22 @@ const inputs = [
 ] as const;
 
 /** What the API says that she pays. */
-const body = { zipCode: '77004', income: 38_000, people: [{ age: 34 }, { age: 8 }, { age: 5 }] };
+const body = {
+  zipCode: '77004',
+  income: 38_000,
+  people: [{ age: 34, careYear: 'medium' }, { age: 8 }, { age: 5 }],
+  sort: 'yearlyCost',
+};
 const headers = { 'content-type': 'application/json' };
 const quote = await (
   await fetch(`${url}/v1/quotes`, { method: 'POST', headers, body: JSON.stringify(body) })
 ).json();
-const silver = quote.items.find(({ variantLabel }) => variantLabel === 'Silver 94');
+const silver = quote.items.find(({ planName }) => planName === 'Bayou Lantern Silver');
+/** 21 visits at $4, and two prescriptions at $2. */
+const ownYear = `$${Math.round(12 * silver.netPremium + 88).toLocaleString('en-US')}`;
 const netPremium = `$${silver.netPremium.toFixed(2)}`;
 
-test('on a phone, six inputs lead to her Silver 94 plan with its net premium', async () => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await open('');
-  await expectGoodView(page);
-  for (const [label, text] of inputs) await page.getByLabel(label).fill(text);
-  await button('See plans').click();
-  expect(await reduced.innerText()).toContain(`Bayou Lantern Silver\n${netPremium} a month, $0 deductible`);
-  const premium = await reduced.getByText(netPremium).boundingBox();
-  expect(premium?.y).toBeWithin(0, 820);
-  await page.setViewportSize({ width: 1280, height: 900 });
-});
-
-test('the same inputs work with a keyboard alone', async () => {
+test('six inputs lead to her plan with a keyboard alone', async () => {
   await open('');
   for (const [label, text] of inputs) {
     await tabTo(page, page.getByLabel(label));
@@ -77,67 +71,69 @@ test('the same inputs work with a keyboard alone', async () => {
   await heading(quote.subsidy.detail).waitFor();
   await page.getByText('Your children (8 and 5) probably qualify for Medicaid or CHIP').waitFor();
   await page.getByText('fictional examples').waitFor();
-  await reduced.waitFor();
-  await page.setViewportSize({ width: 1280, height: 1000 });
-  if (process.env['PLANBASE_WRITE_PICTURE'] === '1')
-    await page.screenshot({ path: join(instance.root, 'docs/images/explorer.png') });
+  await button('Renewing?').waitFor();
+  if (process.env['PLANBASE_WRITE_PICTURE'] === '1') {
+    for (const [name, width, height] of [
+      ['finder-phone', 390, 844],
+      ['explorer', 1280, 1000],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await page.screenshot({ path: join(instance.root, `docs/images/${name}.png`) });
+    }
+  }
   await tabTo(page, page.getByText('How this is calculated'));
   await page.keyboard.press('Enter');
   await page.getByText('The poverty line for a household of 3').waitFor();
   await expectGoodView(page);
-  await tabTo(page, reduced.getByRole('link', { name: 'Bayou Lantern Silver' }));
+  await tabTo(page, offer('Bayou Lantern Silver').getByRole('link', { name: 'Bayou Lantern Silver' }));
   await page.keyboard.press('Enter');
   await heading('What you pay for care').waitFor();
   expect(await page.getByRole('main').innerText()).toMatch(
     /Silver 94.*Deductible\s+\$0.*Primary care visit\s+\$4 copay/s,
   );
-  expect(await page.getByRole('definition').first().innerText()).toStartWith(netPremium);
-  await expectGoodView(page);
+  expect(await page.getByRole('definition').first().innerText()).toBe(
+    `${netPremium}\n$${silver.premium} before credit`,
+  );
   await page.goBack();
 });
 
-test('lists each plan that she can buy once, with both premiums', async () => {
+test('lists each plan that she can buy once, by yearly cost', async () => {
   await heading('9 plans').waitFor();
   expect(await names()).toEqual(quote.items.map(({ planName }) => planName));
   expect((await names()).join()).not.toMatch(/Dental|Business|Catastrophic/);
-  const text = await offer('Bayou Lantern Silver').innerText();
-  for (const part of [
-    'Silver 94',
-    'Specialists need a referral',
-    netPremium,
-    `$${silver.premium} before credit`,
-  ]) {
-    expect(text).toContain(part);
-  }
+  expect(await offer('Bayou Lantern Silver').innerText()).toContain(`${netPremium}
+a month`);
 });
 
 test('filters by level, type, feature and deductible', async () => {
+  await button('Filters').click();
   await page.getByLabel(/^Bronze/).check();
-  await heading('3 plans').waitFor();
+  await button('Show 3 plans').waitFor();
+  await expectGoodView(page);
   await page.getByLabel('HSA-eligible').check();
-  await heading('1 plan').waitFor();
+  await button('Show 1 plan').click();
   expect(await names()).toEqual(['Paper Armadillo Bronze HSA']);
+  await button('Filters 2').click();
   await page.getByLabel('Deductible, $').fill('1000');
   await page.keyboard.press('Enter');
+  await button('Show 0 plans').click();
   await page.getByText('No plans match these filters').waitFor();
   await link('Clear filters').click();
+  await button('Filters').click();
   await page.getByLabel(/^PPO/).check();
-  await heading('3 plans').waitFor();
+  await button('Show 3 plans').click();
   await link('Clear filters').click();
   await heading('9 plans').waitFor();
 });
 
 test('finds services by everyday words, and sends a drug to the drug list', async () => {
-  await page.getByText('My care:').click();
-  const field = page.getByLabel('Show what a service costs');
+  await button('My care and drugs').click();
+  const field = page.getByLabel('Show what a service');
   await field.fill('Ozempic');
-  await page.getByText('check the plan’s drug list').waitFor();
+  await page.getByText('Each plan’s drug list').waitFor();
   await field.fill('therapist');
   await field.press('Enter');
-  await offer('Bayou Lantern Silver').getByText('Mental health visit').waitFor();
-  expect(await offer('Bayou Lantern Silver').innerText()).toMatch(
-    /Specialist visit\s+\$8 copay.*Mental health visit\s+\$4 copay/s,
-  );
+  await offer('Bayou Lantern Silver').getByText('Mental health visit: $4 copay').waitFor();
 });
 
 test('sorts by what a named year or her own list would cost', async () => {
@@ -149,14 +145,14 @@ test('sorts by what a named year or her own list would cost', async () => {
   await page.getByLabel('Times a year', { exact: true }).fill('20');
   await page.getByLabel('Full price, $', { exact: true }).fill('150');
   await button('Add').click();
-  // 21 visits at $4, and two prescriptions at $2.
-  await offer('Bayou Lantern Silver').getByText('$88 of it for care').waitFor();
+  await offer('Bayou Lantern Silver').getByText(ownYear).waitFor();
   await expectGoodView(page);
+  await button('See plans').click();
 });
 
 test('compares plans in her variants, and shows where the cheap one stops being cheap', async () => {
   for (const name of ['Bayou Lantern Bronze', 'Bayou Lantern Silver', 'Paper Armadillo Gold'])
-    await page.getByLabel(`Compare ${name}`).check();
+    await offer(name).getByRole('checkbox').check();
   await link('Compare').click();
   await page
     .getByText(
@@ -165,8 +161,7 @@ test('compares plans in her variants, and shows where the cheap one stops being 
     .waitFor();
   expect(await page.locator('polyline').count()).toBe(3);
   expect(await page.getByRole('row', { name: 'Monthly premium' }).innerText()).toContain(netPremium);
-  await page.getByRole('columnheader', { name: 'Silver 94' }).waitFor();
-  await expectGoodView(page);
+  await page.getByRole('cell', { name: 'Silver 94' }).waitFor();
   await page.goBack();
 });
 
@@ -180,10 +175,10 @@ test('a copied link restores the view, with income and care only if she chooses'
   expect([plain, whole].map((each) => each.includes('income=38000'))).toEqual([false, true]);
   await page.goto('about:blank');
   await page.goto(plain);
-  await heading('These are full prices').waitFor();
+  await offers.first().getByText('a month, before any tax credit').waitFor();
   await page.goto('about:blank');
   await page.goto(whole);
-  await offer('Bayou Lantern Silver').getByText('$88 of it for care').waitFor();
+  await offer('Bayou Lantern Silver').getByText(ownYear).waitFor();
   expect(page.url()).toBe(plain);
   await page.reload();
   await heading(quote.subsidy.detail).waitFor();
@@ -208,22 +203,23 @@ test('a link in a new tab keeps her price, and no request has the household in i
 });
 
 test('includes her children if she says that they get no CHIP', async () => {
-  await page.getByRole('button', { name: 'Recalculate if not eligible' }).click();
-  await offer('Bayou Lantern Silver').getByText('$1,800 per person').waitFor();
+  await page.getByRole('button', { name: 'Not eligible?' }).click();
+  await page.getByText('8 (no public program)').first().waitFor();
+  await offer('Bayou Lantern Silver').getByText(netPremium).waitFor({ state: 'detached' });
   await button('Undo').click();
   await heading(quote.subsidy.detail).waitFor();
 });
 
 test('has dental plans, small-group plans and the other year in views of their own', async () => {
-  await link('Dental').click();
+  await page.getByLabel('Coverage type').selectOption('Dental plans');
   await heading('4 plans').waitFor();
-  expect(await offers.first().innerText()).toMatch(
-    /Dental \(low\).*Dental checkup for children\s+No charge/s,
-  );
+  expect(await offers.first().innerText()).toMatch(/Dental \(low\).*Dental checkup for children: No charge/s);
   await expectGoodView(page);
-  await link('Small group').click();
+  await page.getByLabel('Coverage type').selectOption('Small-group plans');
   await offer('Tin Windmill Business Gold').waitFor();
+  await button('Filters').click();
   await page.getByLabel('Year of coverage').selectOption('2026');
+  await page.keyboard.press('Escape');
   await heading('Small-group plans in Harris County, TX for 2026').waitFor();
 });
 
@@ -240,6 +236,7 @@ test('finds Houston, asks which county is meant, adds tobacco use, and says why 
   await page.getByText('There is no premium tax credit above 400%').waitFor();
   const before = await offers.first().innerText();
   await button('Edit household').click();
+  await button('Person 1: More').click();
   await page.getByLabel('Uses tobacco').check();
   await button('See plans').click();
   await page.getByText('Age 40 (tobacco)').first().waitFor();
@@ -257,15 +254,20 @@ test('finds Houston, asks which county is meant, adds tobacco use, and says why 
 test('a released link shows medical plans that these people can buy, with the limits of a family', async () => {
   await open('county=48201&age=45&planYear=2026');
   await heading('9 plans').waitFor();
-  expect((await names())[0]).toBe('Bayou Lantern Bronze');
+  await heading('Health plans in Harris County, TX for 2026').waitFor();
   await open('county=48201&age=40&age=38&age=8&planYear=2026&metalLevel=Silver');
   await heading('3 plans').waitFor();
-  expect(await offers.first().innerText()).toMatch(/Out-of-pocket maximum\s+\$17,800\s+\$8,900 per person/);
+  await offers.first().getByRole('link').first().click();
+  await page.getByText('$17,800$8,900 per person').waitFor();
+  await page.goBack();
 });
 
 test('says when the connection is lost, and recovers', async () => {
+  await button('Filters 1').click();
+  await page.getByLabel('Year of coverage').waitFor();
   await browser.context.setOffline(true);
   await page.getByLabel(/^Gold/).check();
+  await page.keyboard.press('Escape');
   await page.getByRole('alert').getByText('The server is not responding').waitFor();
   await browser.context.setOffline(false);
   await heading('5 plans').waitFor();

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
 import { writeExamples } from '../../cli/examples.ts';
 import { startBrowser } from '../docs/browser.ts';
+import { readEnd } from '../support/command.ts';
 import { api, instance, token } from '../support/planbase.ts';
 
 /** Starts a browser, for an organization that has only the plans of `examples/`. */
@@ -68,11 +69,20 @@ export async function expectGoodView(page: Page): Promise<void> {
   if (size !== null) await page.setViewportSize(size);
 }
 
-/** Presses Tab until a control has the focus. */
-export async function tabTo(page: Page, control: Locator): Promise<void> {
+/** Presses Tab until a control has the focus, and returns how often. */
+export async function tabTo(page: Page, control: Locator): Promise<number> {
   for (let presses = 0; presses < 80; presses++) {
-    if (await control.evaluate((element) => element === element.ownerDocument.activeElement)) return;
+    if (await control.evaluate((element) => element === element.ownerDocument.activeElement)) return presses;
     await page.keyboard.press('Tab');
   }
   throw new Error(`Tab does not reach ${control}`);
+}
+
+/** Runs `planbase publish`, and fails unless it succeeds. */
+export async function publish(...args: string[]): Promise<void> {
+  const child = Bun.spawn([process.execPath, 'cli/main.ts', 'publish', ...args], {
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
+  const { code, errors } = await readEnd(child);
+  expect(code, errors).toBe(0);
 }

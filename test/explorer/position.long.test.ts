@@ -81,7 +81,7 @@ test('the search is saved in its order, with its filters and all its pages', asy
 
 test("the finder's list is saved with the household's premiums", async () => {
   await page.goto(`${api}/explore?county=48201&age=34&metalLevel=Silver&sort=worstCase#income=22000`);
-  const offers = page.locator('.offer');
+  const offers = page.locator('ol .offer');
   await offers.first().waitFor();
   const { Plans, About } = await download();
   expect(Plans.map(({ Plan }) => Plan)).toEqual(await offers.getByRole('heading').allInnerTexts());

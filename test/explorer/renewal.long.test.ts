@@ -34,13 +34,15 @@ const dollars = (amount: number) => amount.toLocaleString('en-US', { style: 'cur
 const countPages = async () =>
   (await page.pdf({ format: 'Letter' })).toString('latin1').match(/\/Type \/Page\b/g)?.length;
 
-test('six steps lead from a household to its renewal and a proposal on one page', async () => {
+test('a few steps lead from a household to its renewal and a proposal on one page', async () => {
   await page.addInitScript('window.print = () => { window.hasPrinted = true }');
   await page.goto(`${url}/explore`);
   await page.getByLabel('ZIP code, city or county').fill('77004');
   await page.getByLabel('Your age').fill('52');
   await page.getByLabel('Yearly household income').pressSequentially('28,000\n');
-  await page.getByLabel('Your 2026 plan').selectOption('Tin Windmill Silver Classic (98103TX0010009)');
+  await page.getByRole('button', { name: 'Renewing?' }).click();
+  await page.getByLabel('Plan name, insurer or plan ID').fill('98103tx0010009-05');
+  await page.getByRole('button', { name: 'Tin Windmill Silver Classic' }).click();
 
   const card = page.getByRole('region', { name: 'Tin Windmill Silver replaces Tin Windmill Silver Classic' });
   const shown = await card.innerText();
@@ -57,6 +59,7 @@ test('six steps lead from a household to its renewal and a proposal on one page'
   await expectGoodView(page);
 
   await card.getByRole('link', { name: 'Compare and print' }).click();
+  await page.getByText('Add names to the printout').click();
   await page.getByLabel('Prepared by').pressSequentially('Example Brokerage\n');
   await page.waitForFunction('window.hasPrinted');
   await expectGoodView(page);
@@ -65,14 +68,14 @@ test('six steps lead from a household to its renewal and a proposal on one page'
   const printed = await page.getByRole('main').innerText();
   for (const part of [
     'Example Brokerage',
-    'Harris County, TX 77004 · Age 52',
+    'Harris County, TX · 77004 · Age 52',
     String(new Date().getFullYear()),
     'ID 98103TX0010009-05',
     'ID 98103TX0010002-05',
     `before credit\t${dollars(renewal.previous.premium)}\t${dollars(renewal.premium)}`,
     `after credit\t${dollars(renewal.previous.netPremium)}\t${dollars(renewal.netPremium)}`,
     'Summary of Benefits and Coverage',
-    'leaves out 14 more benefits',
+    'Benefits not shown: 14',
     disclaimer,
   ]) {
     expect(printed).toContain(part);
@@ -84,6 +87,7 @@ test('six steps lead from a household to its renewal and a proposal on one page'
   expect(addresses.filter((each) => each.includes('-05:') !== each.includes('-06:'))).toEqual([]);
   expect(addresses.join()).not.toContain('Brokerage');
   expect(browser.problems).toEqual([]);
+  expect(await page.evaluate('localStorage.length')).toBe(0);
 });
 
 test('all benefits can be attached, also those that do not differ', async () => {

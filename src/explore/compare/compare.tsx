@@ -1,147 +1,84 @@
+import { useState } from 'preact/hooks';
 import { toPriorYearId, withoutVariant } from '../../plan/id.ts';
-import { findKind } from '../../plan/kind.ts';
 import { listPlans, useLoaded } from '../api.ts';
 import { CopyLink } from '../finder/copy-link.tsx';
+import { AddIncome } from '../finder/income.tsx';
 import { FictionalNote, OfferNotes } from '../finder/notes.tsx';
 import { findOffer, findRenewal, isQuoted, listVariantIds } from '../finder/quotes.ts';
-import { toHref } from '../location.ts';
-import { Link, Loaded, Metal, toCount, useTitle } from '../parts.tsx';
-import { toggle } from '../search/search.ts';
+import { GlossaryButton } from '../glossary.tsx';
+import { countPlans, t } from '../language/language.ts';
+import { Link, Loaded, useTitle } from '../parts.tsx';
+import { OutsideBox } from '../plan/prices.tsx';
 import { maxCompared } from './compared.tsx';
 import { CostChart } from './cost-chart.tsx';
+import { PrintForm, readPrintout } from './print-form.tsx';
 import { Proposal } from './proposal.tsx';
-import { type Cell, type Compared, type Comparison, findNewestQuote, listCaveats, listRows } from './rows.ts';
+import { type Compared, findNewestQuote, listCaveats, listRows } from './rows.ts';
+import { Table } from './table.tsx';
 
 /** Compares up to four plans, and each with itself a year earlier. It prints as a proposal. */
 export function Compare({ query }: { readonly query: URLSearchParams }) {
   const ids = query.getAll('plan').slice(0, maxCompared);
   const found = useLoaded((signal) => load(ids, query, signal), `${query}`);
-  const title = `Compare ${toCount(ids.length, 'plan')}`;
+  const title = t('Compare {plans}', { plans: countPlans(ids.length) });
   useTitle(title);
+  const [printout, setPrintout] = useState(readPrintout);
   // The current plan is last year's, and cannot be chosen.
   const choices = ids.filter((id) => withoutVariant(id) !== withoutVariant(query.get('currentPlan') ?? ''));
   const back = { view: '', plan: '', compare: choices };
   return (
     <>
-      <div class="head screen">
+      <div class="head plan screen">
         <p>
-          <Link to={back}>← Back to plans</Link>
+          <Link to={back}>← {t('Back to plans')}</Link>
         </p>
         <h1>{title}</h1>
+        <div class="row">
+          {ids.length < maxCompared && <Link to={back}>{t('Add a plan')}</Link>}
+          <CopyLink class="link" />
+          <GlossaryButton />
+        </div>
       </div>
       <Loaded of={found}>
         {({ plans, renewal }) => {
-          if (plans.length === 0) return <p class="card part">Select plans in the list to compare them.</p>;
+          if (plans.length === 0)
+            return <p class="card part">{t('Select plans in the list to compare them.')}</p>;
           const rows = listRows(plans);
           const quote = findNewestQuote(plans);
-          const hidden = Object.values(rows)
-            .flat()
-            .filter(({ isSame }) => isSame).length;
+          const hasOutside = [...rows.mainCare, ...rows.otherCare].some(({ cells }) =>
+            cells.some(({ outside }) => outside),
+          );
           return (
             <>
-              <Proposal query={query} plans={plans} rows={rows} renewal={renewal} />
+              <Proposal query={query} plans={plans} rows={rows} renewal={renewal} {...printout} />
               <div class="screen">
                 <FictionalNote plans={plans.map(({ plan }) => plan)} />
-                <CostChart plans={plans.filter(({ id }) => choices.includes(id))} />
+                {quote !== undefined && <AddIncome query={query} quote={quote} />}
                 <div class="tools row">
-                  <span class="row">
+                  <label class="check">
                     <input type="checkbox" id="only" defaultChecked />
-                    <label for="only">
-                      Only differences <small class="wide">(hides {toCount(hidden, 'row')})</small>
-                    </label>
-                  </span>
-                  <span class="row push">
-                    {ids.length < maxCompared && (
-                      <Link to={back} class="button">
-                        Add a plan
-                      </Link>
-                    )}
-                    <CopyLink />
-                  </span>
+                    {t('Only differences')}
+                  </label>
+                  {hasOutside && <OutsideBox />}
                 </div>
               </div>
               <div class="attachment">
                 <Table plans={plans} rows={rows} ids={ids} />
                 <p>
-                  <small>The lowest amount in each row is bold. {listCaveats(plans).join(' ')}</small>
+                  <small>
+                    {[t('The lowest amount in each row is bold.'), ...listCaveats(plans)].join(' ')}
+                  </small>
                 </p>
               </div>
+              <div class="screen">
+                <CostChart plans={plans.filter(({ id }) => choices.includes(id))} />
+              </div>
+              <PrintForm printout={printout} onChange={setPrintout} />
               <div class="screen">{quote !== undefined && <OfferNotes query={query} quote={quote} />}</div>
             </>
           );
         }}
       </Loaded>
-    </>
-  );
-}
-
-function Table(given: {
-  readonly plans: readonly Compared[];
-  readonly rows: Comparison;
-  readonly ids: readonly string[];
-}) {
-  const { plans, ids } = given;
-  const { costs, mainCare, otherCare, network, about } = given.rows;
-  const groups = Object.entries({
-    'What it costs': costs,
-    'What you pay for care': mainCare,
-    'Other care': [...otherCare, ...network],
-    'About the plan': about,
-  }).filter(([, rows]) => rows.length > 0);
-  return (
-    <div class="card">
-      <table class="compare" aria-label="Plans side by side">
-        <thead>
-          <tr>
-            <th scope="col">
-              <span class="hide">Item</span>
-            </th>
-            {plans.map(({ id, name, plan }) => (
-              <th key={id} scope="col">
-                <Link to={{ plan: toggle(ids, id) }} class="button plain">
-                  <span class="hide">Remove {name}</span>
-                  <span aria-hidden="true">×</span>
-                </Link>
-                <a href={toHref({ view: '', plan: id, compare: ids })}>{name}</a>
-                <Metal level={plan.metalLevel} variant={findKind(plan).variant} />{' '}
-                <small>{plan.planYear}</small>
-              </th>
-            ))}
-          </tr>
-        </thead>
-        {groups.map(([group, rows]) => (
-          <tbody key={group} class={rows.every(({ isSame }) => isSame) ? 'same' : ''}>
-            <tr class="group">
-              <th scope="rowgroup" colSpan={plans.length + 1}>
-                {group}
-              </th>
-            </tr>
-            {rows.map(({ name, cells, isSame }) => (
-              <tr key={name} class={isSame ? 'same' : ''}>
-                <th scope="row">{name}</th>
-                {cells.map((cell, index) => (
-                  <td key={plans[index]?.id}>
-                    <CellText of={cell} />
-                  </td>
-                ))}
-              </tr>
-            ))}
-          </tbody>
-        ))}
-      </table>
-    </div>
-  );
-}
-
-function CellText({ of: { text, isLowest, change, notes, outside } }: { readonly of: Cell }) {
-  return (
-    <>
-      {isLowest ? <b>{text}</b> : text}
-      {change !== undefined && <small class={change.startsWith('+') ? 'more' : ''}>{change}</small>}
-      {notes.map((note) => (
-        <small key={note}>{note}</small>
-      ))}
-      {outside !== undefined && <small>Out of network: {outside}</small>}
     </>
   );
 }

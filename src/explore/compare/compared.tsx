@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { listPlans, useLoaded } from '../api.ts';
+import { t } from '../language/language.ts';
 import { navigate, toHref } from '../location.ts';
 import { Link } from '../parts.tsx';
 import { toggle } from '../search/search.ts';
@@ -19,7 +20,7 @@ export function CompareBox(given: {
     <label class="check tick">
       <input
         type="checkbox"
-        aria-label={`Compare ${given.name}`}
+        aria-label={`${t('Compare')} ${given.name}`}
         checked={isChecked}
         disabled={ids.length >= maxCompared && !isChecked}
         onChange={() => navigate(toHref({ compare: toggle(ids, given.id) }))}
@@ -27,6 +28,12 @@ export function CompareBox(given: {
       {given.children}
     </label>
   );
+}
+
+/** Next to a checked box, so that the keyboard need not pass the rest of the list. */
+export function CompareLink({ query }: { readonly query: URLSearchParams }) {
+  const ids = query.getAll('compare');
+  return <Link to={{ view: 'compare', plan: ids }}>{t('Compare these {count}', { count: ids.length })}</Link>;
 }
 
 /** The plans that were checked on any page. */
@@ -38,24 +45,22 @@ export function Compared({ query }: { readonly query: URLSearchParams }) {
   }, ids.join(' '));
   if (ids.length === 0) return null;
   return (
-    <section class="bar card row" aria-label="Plans to compare">
-      <strong role="status">
-        {ids.length} of {maxCompared} chosen
-      </strong>
+    <section class="bar card row" aria-label={t('Plans to compare')}>
+      <strong role="status">{t('{count} of {max} chosen', { count: ids.length, max: maxCompared })}</strong>
       <span class="row wide">
         {ids.map((id) => (
           <Link key={id} to={{ compare: toggle(ids, id) }} class="button chip">
-            <span class="hide">Remove </span>
-            {names.value?.get(id) ?? '…'} <span aria-hidden="true">×</span>
+            <span class="hide">{t('Remove')} </span>
+            <span>{names.value?.get(id) ?? '…'}</span> <span aria-hidden="true">×</span>
           </Link>
         ))}
       </span>
-      {ids.length === maxCompared && <small class="wide">Remove one to add another</small>}
+      {ids.length === maxCompared && <small class="wide">{t('Remove one to add another')}</small>}
       {ids.length === 1 ? (
-        <span class="push">Choose one more</span>
+        <span class="push">{t('Choose one more')}</span>
       ) : (
         <Link to={{ view: 'compare', plan: ids }} class="button go push">
-          Compare
+          {t('Compare')}
         </Link>
       )}
     </section>

@@ -2,6 +2,7 @@ import { careAmounts, listYearlyCosts } from '../../plan/care-growth.ts';
 import { toDollars } from '../../plan/cost-sharing.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
 import { toPlanCard } from '../../plan/rate-card.ts';
+import { t } from '../language/language.ts';
 import type { Compared } from './rows.ts';
 
 interface Line {
@@ -33,7 +34,7 @@ export function CostChart({ plans }: { readonly plans: readonly Compared[] }) {
   return (
     <section class="chart card part" aria-labelledby="chart">
       <div>
-        <h2 id="chart">Yearly cost by amount of care</h2>
+        <h2 id="chart">{t('Yearly cost by amount of care')}</h2>
         <p id="cheapest">{describeCheapest(lines)}</p>
         <ul>
           {lines.map(({ name }, index) => (
@@ -46,17 +47,19 @@ export function CostChart({ plans }: { readonly plans: readonly Compared[] }) {
           ))}
         </ul>
         <small>
-          12 premiums plus what you pay if one person needs visits, tests and drugs, and then a hospital stay.
+          {t(
+            '12 premiums plus what you pay if one person needs visits, tests and drugs, and then a hospital stay.',
+          )}
           {priced.map(
             ({ name, costs }) =>
-              costs === undefined && ` ${name} does not list a price for some of this care.`,
+              costs === undefined && ` ${t('{name} does not list a price for some of this care.', { name })}`,
           )}
         </small>
       </div>
       <svg
         viewBox={`0 0 ${width} ${height}`}
         role="img"
-        aria-label="Line chart of yearly costs"
+        aria-label={t('Yearly cost by amount of care')}
         aria-describedby="cheapest"
       >
         {[0, 1, 2, 3, 4].map((count) => (
@@ -73,7 +76,7 @@ export function CostChart({ plans }: { readonly plans: readonly Compared[] }) {
           </text>
         ))}
         <text x={(left + right) / 2} y={height - 6} text-anchor="middle">
-          Full price of a year’s care
+          {t('Full price of a year’s care')}
         </text>
         {lines.map(({ name, costs }, index) => (
           <polyline
@@ -96,10 +99,14 @@ function describeCheapest(lines: readonly Line[]): string {
     const lowest = Math.min(...lines.map(({ costs }) => costs[at] ?? Infinity));
     if (cheapest?.costs[at] === lowest) continue;
     cheapest = lines.find(({ costs }) => costs[at] === lowest);
-    const when = at === 0 ? 'Without care' : `From about ${dollars(amount)} of care`;
-    sentences.push(`${when}, ${cheapest?.name} costs least.`);
+    const values = { name: cheapest?.name ?? '', amount: dollars(amount) };
+    sentences.push(
+      at === 0
+        ? t('Without care, {name} costs least.', values)
+        : t('From about {amount} of care, {name} costs least.', values),
+    );
   }
   return sentences.length === 1
-    ? `No plan here costs less than ${cheapest?.name} for any amount of care shown.`
+    ? t('No plan here costs less than {name} for any amount of care shown.', { name: cheapest?.name ?? '' })
     : sentences.join(' ');
 }

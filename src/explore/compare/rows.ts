@@ -1,11 +1,14 @@
 import { byImportance, findOutside, isImportant, listServices, type Service } from '../../plan/benefits.ts';
-import { toMoney, toPrice } from '../../plan/cost-sharing.ts';
+import { toMoney } from '../../plan/cost-sharing.ts';
 import { nameIssuer } from '../../plan/id.ts';
 import { findKind } from '../../plan/kind.ts';
 import type { Plan, Quote } from '../../plan/types.ts';
 import { type Figure, listOfferFigures, listPlanFigures } from '../finder/figures.ts';
+import { listOfferNotes } from '../finder/notes.tsx';
 import { listTraits } from '../finder/offer-card.tsx';
 import type { Offer } from '../finder/quotes.ts';
+import { type TermName, toPlanTypeTerm, toPriceTerm } from '../glossary.tsx';
+import { say, t } from '../language/language.ts';
 import { listTerms } from '../plan/terms.ts';
 
 export interface Compared {
@@ -21,6 +24,7 @@ export interface Compared {
 
 export interface Cell {
   readonly text: string;
+  readonly term: TermName | undefined;
   readonly isLowest: boolean;
   /** What differs from a year earlier, such as `+$50 since 2025`. */
   readonly change: string | undefined;
@@ -31,6 +35,7 @@ export interface Cell {
 
 export interface Row {
   readonly name: string;
+  readonly term: TermName | undefined;
   readonly cells: readonly Cell[];
   readonly isSame: boolean;
 }
@@ -46,6 +51,7 @@ export interface Comparison {
 /** What a cell says, before it is compared with its neighbors. */
 interface Value {
   readonly text: string;
+  readonly term?: TermName | undefined;
   /** An amount that can be compared with others; none for a share, or if the deductible comes first. */
   readonly amount?: number | undefined;
   /** The least that it may be otherwise. */
@@ -59,36 +65,46 @@ type Read = (given: { readonly plan: Plan; readonly offer?: Offer | undefined })
 
 /** Returns what plans cost and what members pay for care, by group. */
 export function listRows(plans: readonly Compared[]): Comparison {
-  const toRow = (name: string, read: Read): Row => {
-    const values = plans.map((each) => read(each) ?? { text: 'No quote' });
+  const toRow = (name: string, read: Read, term?: TermName): Row => {
+    const values = plans.map((each) => read(each) ?? { text: t('No quote') });
     const texts = values.map(({ text, notes = [], outside }) => [text, ...notes, outside].join('\n'));
     const isSame = plans.length > 1 && new Set(texts).size === 1;
     const lowest = Math.min(...values.map(({ amount, least }) => amount ?? least ?? -1));
     const cells = values.map(
-      ({ text, amount, notes = [], outside }, index): Cell => ({
+      ({ text, term, amount, notes = [], outside }, index): Cell => ({
         text,
+        term,
         notes,
         outside,
         isLowest: !isSame && amount === lowest,
         change: toChange({ text, amount }, plans[index]?.earlier, read),
       }),
     );
-    return { name, cells, isSame };
+    return { name, term, cells, isSame };
   };
   const hasOffers = plans.some(({ offer }) => offer !== undefined);
   const listFigures = ({ plan, offer }: Parameters<Read>[0]): Figure[] => {
     if (!hasOffers) return listPlanFigures(plan);
-    return offer === undefined ? [] : listOfferFigures(offer.item, findKind(plan).isDental);
+    return offer === undefined ? [] : listOfferFigures(offer.item, offer.quote, findKind(plan).isDental);
   };
-  const costs = [...new Set(plans.flatMap(listFigures).map(({ name }) => name))].map((name) =>
-    toRow(name, (each) => listFigures(each).find((figure) => figure.name === name)),
+  const terms = new Map(plans.flatMap(listFigures).map(({ name, term }) => [name, term]));
+  const costs = [...terms].map(([name, term]) =>
+    toRow(
+      name,
+      (each) => {
+        const figure = listFigures(each).find((other) => other.name === name);
+        // The name of the row explains the term.
+        return figure && { ...figure, term: undefined };
+      },
+      term,
+    ),
   );
   const about = [
-    toRow('Insurer', ({ plan }) => ({ text: nameIssuer(plan) ?? '–' })),
-    toRow('Plan type', ({ plan }) => ({ text: plan.planType })),
-    toRow('State', ({ plan }) => ({ text: plan.state ?? '–' })),
+    toRow(t('Insurer'), ({ plan }) => ({ text: nameIssuer(plan) ?? '–' })),
+    toRow(t('Plan type'), ({ plan }) => ({ text: plan.planType, term: toPlanTypeTerm(plan.planType) })),
+    toRow(t('State'), ({ plan }) => ({ text: plan.state ?? '–' })),
     ...(hasOffers
-      ? [toRow('Features', ({ offer }) => offer && { text: listTraits(offer.item).join(', ') || '–' })]
+      ? [toRow(t('Features'), ({ offer }) => offer && { text: listTraits(offer.item).join(', ') || '–' })]
       : []),
   ];
   // The same service has the same code in every plan, whatever its name.
@@ -100,13 +116,13 @@ export function listRows(plans: readonly Compared[]): Comparison {
     .toSorted(byImportance)
     .map((service) => ({
       service,
-      row: toRow(service.name, ({ plan }) => {
+      row: toRow(say.benefit(service), ({ plan }) => {
         const own = listServices(plan).find((each) => keyOf(each) === keyOf(service));
-        return own === undefined ? { text: 'Not listed' } : toValue(own, isUniform);
+        return own === undefined ? { text: t('Not listed') } : toValue(own, isUniform);
       }),
     }));
   const network = isUniform
-    ? [toRow('Out of network', ({ plan }) => summarizeOutside(plan) ?? { text: '–' })]
+    ? [toRow(t('Out of network'), ({ plan }) => summarizeOutside(plan) ?? { text: '–' })]
     : [];
   const pick = (isFirst: boolean) =>
     services.filter(({ service }) => isImportant(service) === isFirst).map(({ row }) => row);
@@ -124,8 +140,8 @@ export function listCaveats(plans: readonly Compared[]): string[] {
   const texts = plans.flatMap(({ name, offer }) => {
     if (offer === undefined) return [];
     const { subsidy, planYear } = offer.quote;
-    const noCredit = subsidy === undefined || subsidy.credit ? [] : [`${planYear}: ${subsidy.detail}`];
-    return [...noCredit, ...(offer.item.notes ?? []).map(({ text }) => `${name}: ${text}`)];
+    const noCredit = subsidy === undefined || subsidy.credit ? [] : [`${planYear}: ${say.subsidy(subsidy)}`];
+    return [...noCredit, ...listOfferNotes(offer).map((text) => `${name}: ${text}`)];
   });
   return [...new Set(texts)];
 }
@@ -135,21 +151,28 @@ function summarizeOutside(plan: Plan): Value | undefined {
   const covered = listServices(plan).filter((service) => service.covered);
   const given = covered.filter((service) => findOutside(service) !== undefined);
   const missing = covered.filter((service) => findOutside(service) === undefined);
-  const [text = 'No prices given', ...others] = new Set(
-    given.map((service) => toPrice(findOutside(service) ?? {})),
+  const [text = t('No prices given'), ...others] = new Set(
+    given.map((service) => say.price(findOutside(service) ?? {})),
   );
   if (others.length > 0) return undefined;
-  return { text, notes: given.length === 0 ? [] : missing.map(({ name }) => `${name}: no price given`) };
+  return {
+    text,
+    notes:
+      given.length === 0
+        ? []
+        : missing.map((each) => t('{name}: no price given', { name: say.benefit(each) })),
+  };
 }
 
 function toValue(service: Service, isUniform: boolean): Value {
   const { covered, copay, coinsurance, deductibleApplies = 'no' } = service;
   const outside = findOutside(service);
   return {
-    text: toPrice(service),
+    text: say.price(service),
+    term: toPriceTerm(service),
     ...(covered && !coinsurance && { [deductibleApplies === 'no' ? 'amount' : 'least']: copay }),
     notes: listTerms(service),
-    outside: outside === undefined || isUniform ? undefined : toPrice(outside),
+    outside: outside === undefined || isUniform ? undefined : say.price(outside),
   };
 }
 
@@ -159,5 +182,6 @@ function toChange(now: Value, earlier: Plan | undefined, read: Read): string | u
   if (before === undefined || before.text === now.text) return undefined;
   if (now.amount === undefined || before.amount === undefined) return `${earlier.planYear}: ${before.text}`;
   const more = Number((now.amount - before.amount).toFixed(2));
-  return `${more > 0 ? '+' : '−'}${toMoney(Math.abs(more))} since ${earlier.planYear}`;
+  const amount = `${more > 0 ? '+' : '−'}${toMoney(Math.abs(more))}`;
+  return t('{amount} since {year}', { amount, year: earlier.planYear ?? '' });
 }

@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { Sheet } from '../../plan-files/sheets/sheet.ts';
 import { toReason } from '../api.ts';
+import { t } from '../language/language.ts';
 import { askWorker, saveFile } from './session.ts';
 
 /** A button that saves sheets as a workbook. The code that writes it is loaded on the first press. */
@@ -22,11 +23,14 @@ export function DownloadButton(given: {
       setState({ error: toReason(error) });
     }
   };
-  const part = given.maxRows === undefined ? '' : `first ${given.maxRows.toLocaleString('en-US')} `;
+  const label =
+    given.maxRows === undefined
+      ? t('Download (.xlsx)')
+      : `Download first ${given.maxRows.toLocaleString('en-US')} (.xlsx)`;
   return (
     <>
       <button class="chip" type="button" aria-disabled={state.isBusy} onClick={download}>
-        {state.isBusy ? 'Preparing…' : `Download ${part}(.xlsx)`}
+        {state.isBusy ? t('Preparing…') : label}
       </button>
       {state.error !== undefined && (
         <span role="alert" class="note">

@@ -26,7 +26,7 @@ test('names what members pay, and not rates, names or remarks', () => {
     'HSA-eligible: Yes → No',
     'Deductible: $2,000 → $2,500',
     'Primary care: $30 copay → $35 copay',
-    'Physical therapy, terms: None → No charge for the first 2 visits',
+    'Physical therapy: $10 copay → $10 copay; No charge for the first 2 visits',
   ]);
   expect(listBenefitChanges(before, after, true).map(writeLine)).toContain(
     'Family deductible: $4,000 → $5,000',

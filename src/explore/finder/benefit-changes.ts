@@ -1,39 +1,56 @@
-import { byImportance } from '../../plan/benefits.ts';
-import { type ChangeLine, describeRevisions, findChanges } from '../../plan/describe.ts';
+import { listServices, type Service } from '../../plan/benefits.ts';
+import { toMoney } from '../../plan/cost-sharing.ts';
+import type { ChangeLine } from '../../plan/describe.ts';
+import { isYes } from '../../plan/kind.ts';
 import type { Plan } from '../../plan/types.ts';
+import { say, t } from '../language/language.ts';
+import { toLevelName } from '../language/levels.ts';
 import { listTerms } from '../plan/terms.ts';
 
-const traits = { hsaEligible: 'HSA-eligible', referralRequired: 'Referral required' };
+const traits = { hsaEligible: 'HSA-eligible', referralRequired: 'Specialists need a referral' } as const;
+
+const limits = {
+  deductible: 'Deductible',
+  drugDeductible: 'Drug deductible',
+  outOfPocketLimit: 'Out-of-pocket maximum',
+} as const;
+
+const familyLimits = {
+  familyDeductible: 'Family deductible',
+  familyDeductiblePerPerson: 'Family deductible per person',
+  familyDrugDeductible: 'Family drug deductible',
+  familyDrugDeductiblePerPerson: 'Family drug deductible per person',
+  familyOutOfPocketLimit: 'Family out-of-pocket maximum',
+  familyOutOfPocketLimitPerPerson: 'Family out-of-pocket maximum per person',
+} as const;
 
 /** Says what changes for members in network, limits and common services first. */
 export function listBenefitChanges(from: Plan, to: Plan, isFamily: boolean): ChangeLine[] {
-  const [before, after] = [toCoverage(from, isFamily), toCoverage(to, isFamily)];
-  const [lines = []] = describeRevisions(after, [findChanges(before, after).changes]);
-  const changedTraits = Object.entries(traits).flatMap(([key, name]) => {
-    const [was, is] = [from.attributes?.[key], to.attributes?.[key]];
-    return was === undefined || is === undefined || was === is ? [] : [{ name, from: was, to: is }];
-  });
-  return [...changedTraits, ...lines];
-}
-
-/** Leaves out rates, dates and the insurer's remarks, which differ every year. */
-function toCoverage(plan: Plan, isFamily: boolean): Plan {
-  const { objectId, planType, metalLevel, planCostShares, linkedPlanServices, benefits = [] } = plan;
-  const { copay, otherTiers, ...limits } = planCostShares;
-  const applying = Object.entries(limits).filter(([name]) => isFamily || !name.startsWith('family'));
-  const coverage = {
-    objectId,
-    metalLevel,
-    planType,
-    planCostShares: Object.fromEntries(applying),
-    benefits: benefits.toSorted(byImportance).map((benefit) => {
-      const { code, name, covered, copay, coinsurance, per, deductibleApplies } = benefit;
-      const text = copay === undefined && coinsurance === undefined ? benefit.text : undefined;
-      const terms = listTerms(benefit).join('; ') || 'None';
-      return { objectId: name, code, name, covered, copay, coinsurance, per, deductibleApplies, text, terms };
-    }),
-    linkedPlanServices,
+  const compare = (name: string, read: (plan: Plan) => string | undefined): ChangeLine[] => {
+    const [was = t('Not listed'), is = t('Not listed')] = [read(from), read(to)];
+    return was === is ? [] : [{ name, from: was, to: is }];
   };
-  // Differences are found in any JSON, and described from the benefits and services alone.
-  return coverage as unknown as Plan;
+  const keyOf = ({ code, name }: Service) => code ?? name;
+  const services = new Map([...listServices(to), ...listServices(from)].map((each) => [keyOf(each), each]));
+  return [
+    ...compare(t('Metal level'), ({ metalLevel }) => metalLevel && toLevelName(metalLevel)),
+    ...compare(t('Plan type'), ({ planType }) => planType),
+    ...Object.entries(traits)
+      .filter(([key]) => [from, to].every(({ attributes }) => attributes?.[key] !== undefined))
+      .flatMap(([key, name]) =>
+        compare(t(name), ({ attributes }) => (isYes(attributes?.[key]) ? t('Yes') : t('No'))),
+      ),
+    ...Object.entries({ ...limits, ...(isFamily && familyLimits) }).flatMap(([key, name]) =>
+      compare(t(name), ({ planCostShares }) => {
+        const amount = planCostShares[key as keyof typeof limits];
+        return amount === undefined ? undefined : toMoney(amount);
+      }),
+    ),
+    ...[...services].flatMap(([key, service]) =>
+      compare(say.benefit(service), (plan) => {
+        const own = listServices(plan).find((each) => keyOf(each) === key);
+        return own && [say.price(own), ...listTerms(own)].join('; ');
+      }),
+    ),
+  ];
 }

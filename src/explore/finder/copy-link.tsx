@@ -1,9 +1,10 @@
 import { useState } from 'preact/hooks';
+import { t } from '../language/language.ts';
 import { readQuery, toPublic } from '../location.ts';
 import { openSheet, Sheet } from '../sheet.tsx';
 
 /** Offers the address of the view. What is private is included only if the sender says so. */
-export function CopyLink() {
+export function CopyLink(given: { readonly class?: string }) {
   const [isPrivateIncluded, setPrivateIncluded] = useState(false);
   const [copied, setCopied] = useState({ link: '', status: '' });
   const query = isPrivateIncluded ? readQuery() : toPublic(readQuery());
@@ -11,20 +12,20 @@ export function CopyLink() {
   const copy = async () => {
     try {
       await navigator.clipboard.writeText(link);
-      setCopied({ link, status: 'Copied.' });
+      setCopied({ link, status: t('Copied.') });
     } catch {
       // Only secure pages have a clipboard.
-      setCopied({ link, status: 'Select the link and copy it.' });
+      setCopied({ link, status: t('Select the link and copy it.') });
     }
   };
   return (
     <>
-      <button type="button" onClick={() => openSheet('share')}>
-        Copy link
+      <button type="button" class={given.class} onClick={() => openSheet('share')}>
+        {t('Copy link')}
       </button>
-      <Sheet id="share" label="Copy link">
+      <Sheet id="share" label={t('Copy link')}>
         <div class="field">
-          <label for="link">Link to this view</label>
+          <label for="link">{t('Link to this view')}</label>
           <input id="link" readOnly value={link} onFocus={({ currentTarget }) => currentTarget.select()} />
         </div>
         <label class="check">
@@ -33,15 +34,16 @@ export function CopyLink() {
             checked={isPrivateIncluded}
             onChange={() => setPrivateIncluded(!isPrivateIncluded)}
           />
-          Include income, care and tobacco use
+          {t('Include income, care and other personal details')}
         </label>
         <small>
-          The link always includes the location, ages and selected plans. Without your income, it shows full
-          prices.
+          {t(
+            'The link always includes the location, ages and selected plans. Without your income, it shows full prices.',
+          )}
         </small>
         <p class="row">
-          <button type="button" class="go" onClick={copy}>
-            Copy
+          <button type="button" onClick={copy}>
+            {t('Copy')}
           </button>
           <span role="status">{copied.link === link && copied.status}</span>
         </p>

@@ -1,47 +1,106 @@
-import { groupBy } from '../../lib/group-by.ts';
+import { useState } from 'preact/hooks';
+import { toWords } from '../../plan/benefits.ts';
 import type { Quote } from '../../plan/types.ts';
 import { useLoaded } from '../api.ts';
+import { t } from '../language/language.ts';
 import { navigate, toHref } from '../location.ts';
-import { toShownId } from '../parts.tsx';
+import { Loaded, toShownId } from '../parts.tsx';
+import { closeSheet, openSheet, Sheet } from '../sheet.tsx';
 import { postQuote, toRequest } from './quotes.ts';
 
-/** Asks for the plan that a shopper has now, if the plans of the year before are stored. */
-export function CurrentPlan({ query, quote }: { readonly query: URLSearchParams; readonly quote: Quote }) {
-  const { county, planYear } = quote;
+const maxShown = 8;
+
+interface Given {
+  readonly query: URLSearchParams;
+  readonly quote: Quote;
+}
+
+/** Asks for the plan that a shopper has now. Last year's plans are loaded only for those who renew. */
+export function CurrentPlan({ query, quote }: Given) {
+  const [text, setText] = useState('');
+  return (
+    <>
+      <button type="button" class="link" onClick={() => openSheet('current')}>
+        {t('Renewing?')}
+      </button>
+      <Sheet id="current" label={t('Find your {year} plan', { year: quote.planYear - 1 })}>
+        <div class="field">
+          <label for="currentPlan">{t('Plan name, insurer or plan ID')}</label>
+          <input
+            id="currentPlan"
+            type="search"
+            autocomplete="off"
+            value={text}
+            onInput={({ currentTarget }) => setText(currentTarget.value)}
+          />
+        </div>
+        {query.has('currentPlan') && (
+          <button type="button" onClick={choose({ currentPlan: '', previousIncome: '' })}>
+            {t('I am not renewing')}
+          </button>
+        )}
+        <Matches query={query} quote={quote} text={text} />
+      </Sheet>
+    </>
+  );
+}
+
+const choose =
+  (changes: Readonly<Record<string, string>>) => (event: { readonly currentTarget: Element }) => {
+    closeSheet(event);
+    navigate(toHref(changes));
+  };
+
+function Matches({ query, quote: { county, planYear }, text }: Given & { readonly text: string }) {
   const request = { ...toRequest(query), county, planYear, limit: 0, include: ['previousPlans' as const] };
   const found = useLoaded(
     (signal) => postQuote(request, signal),
     JSON.stringify([county, planYear, request.coverage, request.market]),
   );
-  const plans = (found.value?.previousPlans ?? [])
-    .map(({ objectId, planName, issuer = 'Other' }) => {
-      // Names are often alike; the id is on the renewal notice.
-      const id = toShownId(objectId);
-      return { objectId, issuer, label: planName === undefined ? id : `${planName} (${id})` };
-    })
-    .sort((a, b) => a.issuer.localeCompare(b.issuer) || a.label.localeCompare(b.label));
-  if (found.isOld || plans.length === 0) return null;
   return (
-    <p class="current row">
-      <label for="currentPlan">
-        <b>Renewing?</b> Your {planYear - 1} plan
-      </label>
-      <select
-        id="currentPlan"
-        value={query.get('currentPlan') ?? ''}
-        onChange={({ currentTarget }) => navigate(toHref({ currentPlan: currentTarget.value }))}
-      >
-        <option value="">None selected</option>
-        {[...groupBy(plans, ({ issuer }) => issuer)].map(([issuer, own]) => (
-          <optgroup key={issuer} label={issuer}>
-            {own.map(({ objectId, label }) => (
-              <option key={objectId} value={objectId}>
-                {label}
-              </option>
+    <Loaded of={found}>
+      {({ previousPlans = [] }) => {
+        const plans = findPlans(previousPlans, text);
+        return (
+          <div class="choices">
+            <p class="soft" role="status">
+              {plans.length === 0 && t('No plan matches. Try fewer words, or the ID on your renewal notice.')}
+              {plans.length > maxShown &&
+                t('Showing {shown} of {count}. Type more to narrow the list.', {
+                  shown: maxShown,
+                  count: plans.length,
+                })}
+            </p>
+            {plans.slice(0, maxShown).map(({ objectId, id, name, issuer }) => (
+              <button
+                key={objectId}
+                type="button"
+                translate={false}
+                onClick={choose({ currentPlan: objectId })}
+              >
+                {/* Names are often alike; the ID is on the renewal notice. */}
+                {name} <small>{[issuer, id].filter(Boolean).join(' · ')}</small>
+              </button>
             ))}
-          </optgroup>
-        ))}
-      </select>
-    </p>
+          </div>
+        );
+      }}
+    </Loaded>
   );
+}
+
+function findPlans(plans: NonNullable<Quote['previousPlans']>, text: string) {
+  const typed = toWords(text);
+  return plans
+    .map(({ objectId, planName, issuer = '' }) => {
+      const id = toShownId(objectId);
+      return { objectId, id, name: planName ?? id, issuer };
+    })
+    .filter(({ id, name, issuer }) => {
+      const words = toWords(`${name} ${issuer} ${id}`);
+      // The ID on an insurance card may go on with the variant.
+      const isId = typed.join('').startsWith(toWords(id).join(''));
+      return isId || typed.every((start) => words.some((word) => word.startsWith(start)));
+    })
+    .sort((a, b) => a.name.localeCompare(b.name));
 }

@@ -1,61 +1,92 @@
 import { toDollars } from '../../plan/cost-sharing.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
-import type { Plan, QuoteItem, Renewal } from '../../plan/types.ts';
+import type { Plan, Quote, QuoteItem, Renewal } from '../../plan/types.ts';
+import type { TermName } from '../glossary.tsx';
+import { t } from '../language/language.ts';
 import { toPremium } from '../parts.tsx';
 
 /** One of the main amounts of a plan. Lists, comparisons and the page of a plan show the same ones. */
 export interface Figure {
   readonly name: string;
+  readonly term?: TermName;
   readonly text: string;
   readonly amount: number | undefined;
   readonly notes: readonly string[];
 }
 
-/** Each a text, and the amount for its `$`. */
-type Notes = Readonly<Record<string, number | undefined>>;
+type AmountText =
+  | 'Family: {amount}'
+  | 'Drugs: {amount}'
+  | 'Drugs: {amount} per person'
+  | '{amount} per person'
+  | '{amount} of it for care';
 
-/** Leaves out notes without an amount. */
-const listNotes = (notes: Notes): string[] =>
-  Object.entries(notes).flatMap(([text, amount]) =>
-    amount === undefined ? [] : [text.replace('$', () => toDollars(amount))],
-  );
+/** Returns no note for an unknown amount. */
+const note = (text: AmountText, amount: number | undefined): string[] =>
+  amount === undefined ? [] : [t(text, { amount: toDollars(amount) })];
 
-function toFigure(name: string, amount: number | undefined, notes: Notes = {}): Figure {
-  return {
-    name,
-    amount,
-    text: amount === undefined ? 'Unknown' : toDollars(amount),
-    notes: listNotes(notes),
-  };
+function toFigure(name: string, term: TermName, amount: number | undefined, notes: string[] = []): Figure {
+  return { name, term, amount, text: amount === undefined ? t('Unknown') : toDollars(amount), notes };
 }
 
 /** A family may have only an amount for each person. */
-function toLimit(name: string, whole: number | undefined, perPerson: number | undefined): Figure {
+function toLimit(
+  name: string,
+  term: TermName,
+  whole: number | undefined,
+  perPerson: number | undefined,
+): Figure {
   if (whole !== undefined || perPerson === undefined)
-    return toFigure(name, whole, { '$ per person': perPerson });
-  return { name, amount: undefined, text: toDollars(perPerson), notes: ['per person'] };
+    return toFigure(name, term, whole, note('{amount} per person', perPerson));
+  return { name, term, amount: undefined, text: toDollars(perPerson), notes: [t('per person')] };
 }
 
+/** Whether the household may get a tax credit that its premiums do not include. */
+export const isBeforeCredit = ({ subsidy, assumptions }: Quote): boolean =>
+  subsidy === undefined ? assumptions.some(({ code }) => code === 'no-income') : subsidy.credit === undefined;
+
 /** Returns what a plan costs a household. */
-export function listOfferFigures(item: QuoteItem, isDental: boolean): Figure[] {
-  const premium = {
-    name: 'Monthly premium',
+export function listOfferFigures(item: QuoteItem, quote: Quote, isDental: boolean): Figure[] {
+  const premium: Figure = {
+    name: t('Monthly premium'),
+    term: 'premium',
     amount: item.netPremium,
     text: toPremium(item.netPremium),
-    notes: item.credit > 0 ? [`${toPremium(item.premium)} before credit`] : [],
+    notes: [
+      ...(item.credit > 0 ? [t('{amount} before credit', { amount: toPremium(item.premium) })] : []),
+      ...(isBeforeCredit(quote) ? [t('before any tax credit')] : []),
+    ],
   };
-  const medical = toLimit('Deductible', item.deductible, item.deductiblePerPerson);
-  const drugs = listNotes({
-    'Drugs: $': item.drugDeductible,
-    'Drugs: $ per person': item.drugDeductiblePerPerson,
-  });
+  const medical = toLimit(t('Deductible'), 'deductible', item.deductible, item.deductiblePerPerson);
+  const drugs = [
+    ...note('Drugs: {amount}', item.drugDeductible),
+    ...note('Drugs: {amount} per person', item.drugDeductiblePerPerson),
+  ];
   const deductible = { ...medical, notes: [...medical.notes, ...drugs] };
   // The maximum of a dental plan protects only children, so it is no worst case.
-  const maximumName = isDental ? 'Out-of-pocket maximum for children' : 'Out-of-pocket maximum';
-  const maximum = toLimit(maximumName, item.outOfPocketLimit, item.outOfPocketLimitPerPerson);
+  const maximumName = isDental ? t('Out-of-pocket maximum for children') : t('Out-of-pocket maximum');
+  const maximum = toLimit(maximumName, 'maximum', item.outOfPocketLimit, item.outOfPocketLimitPerPerson);
   if (isDental) return [premium, deductible, maximum];
-  const year = toFigure('Estimated yearly cost', item.yearlyCost, { '$ of it for care': item.careCost });
-  return [premium, year, toFigure('Worst case', item.worstCase), deductible, maximum];
+  const care = note('{amount} of it for care', item.careCost);
+  const year = toFigure(t('Estimated yearly cost'), 'yearlyCost', item.yearlyCost, care);
+  return [premium, year, toFigure(t('Worst case'), 'worstCase', item.worstCase), deductible, maximum];
+}
+
+/** Returns the few amounts that a card has room for, besides the premium. */
+export function listCardFigures(item: QuoteItem, isDental: boolean): Figure[] {
+  const perPerson = item.deductible === undefined ? item.deductiblePerPerson : undefined;
+  const medical = toLimit(t('Deductible'), 'deductible', item.deductible, perPerson);
+  const drugs =
+    item.drugDeductible === undefined
+      ? note('Drugs: {amount} per person', item.drugDeductiblePerPerson || undefined)
+      : note('Drugs: {amount}', item.drugDeductible || undefined);
+  const deductible = { ...medical, notes: [...medical.notes, ...drugs] };
+  if (isDental) return [deductible];
+  return [
+    toFigure(t('Yearly cost'), 'yearlyCost', item.yearlyCost),
+    deductible,
+    toFigure(t('Worst case'), 'worstCase', item.worstCase),
+  ];
 }
 
 /** Returns the monthly premiums of both years after the credit, and the change. */
@@ -65,10 +96,13 @@ export function listRenewalFigures(renewal: Renewal): Figure[] {
     year: number,
     { premium, credit, netPremium }: Omit<Renewal['previous'], 'planYear' | 'objectId'>,
   ): Figure => ({
-    name: `Monthly premium in ${year}`,
+    name: t('Monthly premium in {year}', { year }),
     amount: netPremium,
-    text: netPremium === undefined ? 'Unknown' : toPremium(netPremium),
-    notes: premium === undefined || credit === 0 ? [] : [`${toPremium(premium)} before credit`],
+    text: netPremium === undefined ? t('Unknown') : toPremium(netPremium),
+    notes:
+      premium === undefined || credit === 0
+        ? []
+        : [t('{amount} before credit', { amount: toPremium(premium) })],
   });
   const before = toYear(previous.planYear, previous);
   if (renewal.objectId === undefined) return [before];
@@ -77,10 +111,10 @@ export function listRenewalFigures(renewal: Renewal): Figure[] {
   const amount = fromCents(toCents(after.amount) - toCents(before.amount));
   const sign = amount < 0 ? '−' : '+';
   const change = {
-    name: 'Change per month',
+    name: t('Change per month'),
     amount,
-    text: amount === 0 ? 'None' : sign + toPremium(Math.abs(amount)),
-    notes: amount === 0 ? [] : [`${sign}${toDollars(Math.abs(12 * amount))} a year`],
+    text: amount === 0 ? t('None') : sign + toPremium(Math.abs(amount)),
+    notes: amount === 0 ? [] : [t('{amount} a year', { amount: sign + toDollars(Math.abs(12 * amount)) })],
   };
   return [before, after, change];
 }
@@ -88,12 +122,15 @@ export function listRenewalFigures(renewal: Renewal): Figure[] {
 /** Returns the limits of a plan as they are stored, for no household in particular. */
 export function listPlanFigures({ planCostShares: limits }: Plan): Figure[] {
   return [
-    toFigure('Deductible', limits.deductible, {
-      'Family: $': limits.familyDeductible,
-      'Drugs: $': limits.drugDeductible,
-    }),
-    toFigure('Out-of-pocket maximum', limits.outOfPocketLimit, {
-      'Family: $': limits.familyOutOfPocketLimit,
-    }),
+    toFigure(t('Deductible'), 'deductible', limits.deductible, [
+      ...note('Family: {amount}', limits.familyDeductible),
+      ...note('Drugs: {amount}', limits.drugDeductible),
+    ]),
+    toFigure(
+      t('Out-of-pocket maximum'),
+      'maximum',
+      limits.outOfPocketLimit,
+      note('Family: {amount}', limits.familyOutOfPocketLimit),
+    ),
   ];
 }

@@ -1,16 +1,23 @@
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Quote } from '../../plan/types.ts';
 import { client, take, useLoaded } from '../api.ts';
-import { navigate, toHref } from '../location.ts';
+import { Compared } from '../compare/compared.tsx';
+import { say, t } from '../language/language.ts';
+import { readPage, returnToPlace } from '../location.ts';
 import { Loaded, useTitle } from '../parts.tsx';
+import { Advice } from './advice.tsx';
 import { CopyLink } from './copy-link.tsx';
+import { Credit } from './credit.tsx';
 import { CurrentPlan } from './current-plan.tsx';
 import { HouseholdForm } from './household-form.tsx';
+import { AddIncome } from './income.tsx';
+import { describeFictional, OfferNotes } from './notes.tsx';
 import { Offers } from './offers.tsx';
-import { kinds, noFilters, postQuote, readKind, toListRequest } from './quotes.ts';
+import { Picks } from './picks.tsx';
+import { kinds, pageSize, quoteFirst, readKind, toListRequest } from './quotes.ts';
 import { RenewalCard } from './renewal.tsx';
-import { Savings } from './savings.tsx';
-import { describeShopper, hasPlace, readShopper } from './shopper.ts';
+import { hasPlace, readShopper } from './shopper.ts';
+import { describeShopper } from './summary.ts';
 
 /** The shopper's view: which plans a household can buy, and what each will cost. */
 export function Finder({ query }: { readonly query: URLSearchParams }) {
@@ -18,17 +25,18 @@ export function Finder({ query }: { readonly query: URLSearchParams }) {
 }
 
 function Welcome({ query }: { readonly query: URLSearchParams }) {
-  useTitle('Find a health plan');
+  useTitle(t('Find a health plan'));
   return (
     <div class="start">
       <div>
-        <h1>Find a health plan, and see what you would really pay</h1>
+        <h1>{t('Find a health plan, and see what you would really pay')}</h1>
         <p class="soft">
-          Compare Marketplace plans where you live: the premium after your tax credit, what a year of care
-          would cost, and the worst case.
+          {t(
+            'See your premium after the tax credit, the cost of a year of care, and the worst case. We do not save your answers.',
+          )}
         </p>
       </div>
-      <HouseholdForm query={query} place="" onDone={() => {}} />
+      <HouseholdForm query={query} />
     </div>
   );
 }
@@ -36,85 +44,71 @@ function Welcome({ query }: { readonly query: URLSearchParams }) {
 function Results({ query }: { readonly query: URLSearchParams }) {
   const [isEditing, setEditing] = useState(false);
   const request = toListRequest(query);
-  const shopper = readShopper(query);
+  const count = readPage(query) * pageSize;
   // A quote stays on the page until the next one is there, and must keep its own household and kind of plan.
   const found = useLoaded(
-    async (signal) => ({ quote: await postQuote(request, signal), shopper, query }),
-    JSON.stringify(request),
+    async (signal) => ({ quote: await quoteFirst(count, request, signal), quoted: query }),
+    JSON.stringify([request, count]),
   );
   const quote = found.value?.quote;
-  const kind = readKind(query);
+  const years = useYears(quote);
+  useLayoutEffect(() => {
+    if (quote !== undefined) returnToPlace();
+  }, [quote === undefined]);
+  const plans = t(kinds[readKind(query)]);
   const title =
-    quote === undefined ? kinds[kind] : `${kinds[kind]} in ${quote.countyName} for ${quote.planYear}`;
+    quote === undefined
+      ? plans
+      : t('{plans} in {county} for {year}', {
+          plans,
+          county: say.place(quote.countyName),
+          year: quote.planYear,
+        });
   useTitle(title);
-  const edit = () => {
-    setEditing(true);
-    requestAnimationFrame(() => document.getElementById('income')?.focus());
-  };
   return (
     <>
-      <div class="head row">
-        <div>
-          <h1>{title}</h1>
-          <p class="soft">{describeShopper(shopper, query.get('zipCode'))}</p>
-        </div>
-        <span class="row push">
-          {quote !== undefined && <YearChoice quote={quote} />}
-          <button type="button" aria-expanded={isEditing} onClick={() => setEditing(!isEditing)}>
-            <span>
-              Edit<span class="wide"> household</span>
-            </span>
+      <div class="head results">
+        <h1>{title}</h1>
+        <p>{describeShopper(query, quote)}</p>
+        <div class="row screen">
+          <button type="button" class="link" aria-expanded={isEditing} onClick={() => setEditing(!isEditing)}>
+            {t('Edit household')}
           </button>
-          <CopyLink />
-        </span>
+          {quote !== undefined && years.includes(quote.planYear - 1) && (
+            <CurrentPlan query={query} quote={quote} />
+          )}
+          <CopyLink class="link" />
+        </div>
       </div>
       {isEditing && (
         <HouseholdForm
+          key={JSON.stringify(readShopper(query))}
           query={query}
-          place={query.get('zipCode') ?? quote?.countyName ?? ''}
+          quote={quote}
           onDone={() => setEditing(false)}
         />
       )}
       <Loaded of={found}>
-        {(shown) => (
+        {({ quote, quoted }) => (
           <>
-            {shown.quote.assumptions.map(
-              ({ code, text }) =>
-                code === 'fictional' && (
-                  <p key={code} class="note banner">
-                    {text}
-                  </p>
-                ),
+            {quote.assumptions.some(({ code }) => code === 'fictional') && (
+              <p class="note banner">{describeFictional()}</p>
             )}
-            {shown.quote.needsZipCode && <ZipCodeQuestion county={shown.quote.countyName} />}
-            {readKind(shown.query) === '' && (
-              <Savings query={query} shopper={shown.shopper} quote={shown.quote} onEdit={edit} />
-            )}
-            <CurrentPlan query={query} quote={shown.quote} />
-            {query.has('currentPlan') && <RenewalCard query={query} quote={shown.quote} />}
-            <nav class="tabs" aria-label="Coverage type">
-              {Object.entries(kinds).map(([name, text]) => (
-                <a
-                  key={name}
-                  href={toHref({ ...noFilters, kind: name, compare: '', sort: '', currentPlan: '' })}
-                  aria-current={name === kind ? 'page' : undefined}
-                >
-                  {text.replace(' plans', '').replace('-', ' ')}
-                </a>
-              ))}
-            </nav>
-            {kind === 'small-group' && (
+            {readKind(quoted) === 'small-group' && (
               <p class="note banner">
-                Only employers can buy these plans. Premiums are for your household, before the employer’s
-                share.
+                {t(
+                  'Only employers can buy these plans. Premiums are for your household, before the employer’s share.',
+                )}
               </p>
             )}
-            <Offers
-              query={query}
-              shopper={shopper}
-              quote={shown.quote}
-              isDental={readKind(shown.query) === 'dental'}
-            />
+            <AddIncome query={query} quote={quote} />
+            <Credit quote={quote} />
+            <Advice shopper={readShopper(quoted)} quote={quote} />
+            {query.has('currentPlan') && <RenewalCard query={query} quote={quote} />}
+            <Picks query={query} quote={quote} />
+            <Offers years={years} query={query} quoted={quoted} quote={quote} />
+            <OfferNotes query={quoted} quote={quote} />
+            <Compared query={query} />
           </>
         )}
       </Loaded>
@@ -122,48 +116,14 @@ function Results({ query }: { readonly query: URLSearchParams }) {
   );
 }
 
-/** The years for which the county has plans, if there is a choice. */
-function YearChoice({ quote: { county, planYear } }: { readonly quote: Quote }) {
+/** Returns the year of a quote and the others for which its county has plans, newest first. */
+function useYears(quote: Quote | undefined): number[] {
+  const county = quote?.county ?? '';
   const found = useLoaded(async (signal) => {
+    if (county === '') return [];
     const { items } = await take(client.GET('/v1/places', { params: { query: { q: county } }, signal }));
     return items.find((place) => place.county === county)?.planYears;
   }, county);
-  const years = [...new Set([planYear, ...(found.value ?? [])])].toSorted((a, b) => b - a);
-  if (years.length === 1) return null;
-  return (
-    <select
-      aria-label="Year of coverage"
-      value={planYear}
-      onChange={({ currentTarget }) =>
-        navigate(toHref({ planYear: currentTarget.value, page: '', compare: '', currentPlan: '' }))
-      }
-    >
-      {years.map((year) => (
-        <option key={year}>{year}</option>
-      ))}
-    </select>
-  );
-}
-
-function ZipCodeQuestion({ county }: { readonly county: string }) {
-  return (
-    <form
-      class="note banner row"
-      onSubmit={(event) => {
-        event.preventDefault();
-        navigate(toHref({ zipCode: `${new FormData(event.currentTarget).get('zipCode')}` }));
-      }}
-    >
-      <label for="zipCode">Plans and premiums differ within {county}. Enter your ZIP code:</label>
-      <input
-        id="zipCode"
-        name="zipCode"
-        required
-        inputMode="numeric"
-        pattern="[0-9]{5}"
-        title="Five digits"
-      />
-      <button type="submit">Update</button>
-    </form>
-  );
+  const others = found.isOld ? [] : (found.value ?? []);
+  return quote === undefined ? [] : [...new Set([quote.planYear, ...others])].toSorted((a, b) => b - a);
 }

@@ -1,40 +1,29 @@
 import { useState } from 'preact/hooks';
+import type { Quote } from '../../plan/types.ts';
 import type { components } from '../../routes/generated/types.ts';
 import { client, take, toReason } from '../api.ts';
+import { say, t } from '../language/language.ts';
 import { focusContent, type Query } from '../location.ts';
-import {
-  changeShopper,
-  defaultCare,
-  hasPlace,
-  incomePattern,
-  type Person,
-  readShopper,
-  toIncome,
-  toNumber,
-} from './shopper.ts';
+import { IncomeInput, readIncome } from './income.tsx';
+import { type Draft, PersonFields } from './person-fields.tsx';
+import { changeShopper, defaultCare, hasPlace, readShopper, toNumber } from './shopper.ts';
 
 type Place = components['schemas']['Place'];
-/** The age is text, because it may still be empty. */
-type Draft = Omit<Person, 'age'> & { readonly age: string };
 
 const maxPeople = 20;
-const nobody: Draft = {
-  age: '',
-  usesTobacco: false,
-  isTribalMember: false,
-  hasNoProgram: false,
-  care: defaultCare,
-};
+const nobody: Draft = { age: '', care: defaultCare };
 
 /** Asks where people live, who they are and what they earn. */
 export function HouseholdForm(given: {
   readonly query: URLSearchParams;
-  /** The present place, in words. */
-  readonly place: string;
-  readonly onDone: () => void;
+  /** The quote that is being changed. */
+  readonly quote?: Quote | undefined;
+  readonly onDone?: () => void;
 }) {
-  const shopper = readShopper(given.query);
-  const known = hasPlace(given.query) || given.query.has('age') ? shopper.people : [];
+  const { query, quote } = given;
+  const shopper = readShopper(query);
+  const place = query.get('zipCode') ?? quote?.countyName ?? '';
+  const known = hasPlace(query) || query.has('age') ? shopper.people : [];
   const [drafts, setDrafts] = useState<readonly Draft[]>(
     known.map((each) => ({ ...each, age: `${each.age}` })),
   );
@@ -47,20 +36,28 @@ export function HouseholdForm(given: {
   const submit = async (form: HTMLFormElement, chosen: Place | undefined) => {
     const data = new FormData(form);
     const read = (name: string) => `${data.get(name) ?? ''}`.trim();
-    const finish = (place: Query) => {
-      const income = toIncome(read('income'));
-      changeShopper({ ...shopper, people, income, householdSize: toNumber(read('householdSize')) }, place);
-      given.onDone();
+    const finish = (changes: Query) => {
+      const answers = {
+        people,
+        income: readIncome(form, 'income'),
+        previousIncome: readIncome(form, 'previousIncome'),
+        householdSize: toNumber(read('householdSize')),
+        hasExemption: data.has('hasExemption'),
+      };
+      changeShopper({ ...shopper, ...answers }, changes);
+      given.onDone?.();
       focusContent();
     };
+    if (people.every(({ needsNoCoverage }) => needsNoCoverage))
+      return setFailure(t('Check “Needs coverage” for at least one person.'));
     const text = read('place');
     if (chosen !== undefined)
       return finish({ ...elsewhere, county: chosen.county, zipCode: chosen.zipCode ?? '' });
-    if (text !== '' && text === given.place) return finish({});
+    if (text !== '' && text === place) return finish({});
     const places = text === '' ? [] : await findPlaces(text);
     const [first] = places;
     if (first === undefined)
-      return setFailure(`We cannot find “${text}”. Enter a ZIP code, or a city and state.`);
+      return setFailure(t('We cannot find “{text}”. Enter a ZIP code, or a city and state.', { text }));
     if (places.length > 1) return setChoices(places);
     // For a ZIP code alone, the quote says whether it has assumed the county.
     finish({ ...elsewhere, county: first.zipCode ? '' : first.county, zipCode: first.zipCode ?? '' });
@@ -69,7 +66,7 @@ export function HouseholdForm(given: {
   return (
     <form
       class="household card"
-      aria-label="Your household"
+      aria-label={t('Your household')}
       onSubmit={(event) => {
         event.preventDefault();
         setFailure('');
@@ -78,58 +75,54 @@ export function HouseholdForm(given: {
       }}
     >
       <div class="field">
-        <label for="place">ZIP code, city or county</label>
+        <label for="place">{t('ZIP code, city or county')}</label>
         <input
           id="place"
           name="place"
           required
           maxLength={200}
           autocomplete="postal-code"
-          defaultValue={given.place}
+          defaultValue={place}
           onInput={() => setChoices([])}
         />
       </div>
       <fieldset>
-        <legend>Who is in your household?</legend>
+        <legend>{t('Who is in your household?')}</legend>
         <small>
-          Enter everyone’s age on the first day of coverage. A new line appears for the next person.
+          {t(
+            'Add everyone on your tax return, even if they are covered at work, with their age when coverage starts. Pregnancy and tobacco use are under “More.”',
+          )}
         </small>
         {rows.map((draft, index) => (
-          <PersonRow
+          <PersonFields
             key={index}
             draft={draft}
             index={index}
             isRequired={index === 0 && people.length === 0}
+            asksRelationship={quote?.familyTier !== undefined && people.length > 1}
             onChange={(changed) => setDrafts(rows.with(index, changed))}
           />
         ))}
       </fieldset>
       <div class="field">
         <label for="income">
-          Yearly household income <small>(optional)</small>
+          {t('Yearly household income')} <small>{t('(optional)')}</small>
         </label>
-        <input
-          id="income"
-          name="income"
-          inputMode="decimal"
-          autocomplete="off"
-          pattern={incomePattern}
-          title="An amount in dollars, such as 38,000"
-          aria-describedby="why-income"
-          defaultValue={
-            shopper.income?.toLocaleString('en-US', { minimumFractionDigits: shopper.income % 1 ? 2 : 0 }) ??
-            ''
-          }
-        />
-        <small id="why-income">
-          Most people get a tax credit that lowers their premium. Enter your expected income for the coverage
-          year, before taxes. We do not store it.
+        <IncomeInput id="income" name="income" amount={shopper.income} describedBy="which-income" />
+        <small id="which-income">
+          {t('Everyone’s expected income before taxes, minus 401(k), IRA and HSA deductions.')}
         </small>
       </div>
-      <details open={shopper.householdSize !== undefined || known.some((each) => each.isTribalMember)}>
-        <summary>More about your household</summary>
+      {shopper.previousIncome !== undefined && (
         <div class="field">
-          <label for="householdSize">People on your tax return</label>
+          <label for="previousIncome">{t('Income the year before, if it was different')}</label>
+          <IncomeInput id="previousIncome" name="previousIncome" amount={shopper.previousIncome} />
+        </div>
+      )}
+      <details open={shopper.householdSize !== undefined || shopper.hasExemption}>
+        <summary>{t('Other situations')}</summary>
+        <div class="field">
+          <label for="householdSize">{t('People on your tax return')}</label>
           <input
             id="householdSize"
             name="householdSize"
@@ -139,23 +132,14 @@ export function HouseholdForm(given: {
             aria-describedby="why-size"
             defaultValue={`${shopper.householdSize ?? ''}`}
           />
-          <small id="why-size">Needed only if your return includes people who are not listed above.</small>
+          <small id="why-size">
+            {t('Needed only if your return includes people who are not listed above.')}
+          </small>
         </div>
-        {rows.map(
-          (draft, index) =>
-            draft.age !== '' && (
-              <label key={index} class="check">
-                <input
-                  type="checkbox"
-                  checked={draft.isTribalMember}
-                  onChange={() =>
-                    setDrafts(rows.with(index, { ...draft, isTribalMember: !draft.isTribalMember }))
-                  }
-                />
-                Person {index + 1} is a member of a federally recognized tribe or an Alaska Native shareholder
-              </label>
-            ),
-        )}
+        <label class="check">
+          <input type="checkbox" name="hasExemption" defaultChecked={shopper.hasExemption} />
+          {t('We have a hardship or affordability exemption, so show catastrophic plans')}
+        </label>
       </details>
       {failure !== '' && (
         <p role="alert" class="note part">
@@ -163,22 +147,24 @@ export function HouseholdForm(given: {
         </p>
       )}
       <button type="submit" class="go">
-        See plans
+        {t('See plans')}
       </button>
-      <div aria-live="polite">
-        {choices.length > 0 && (
-          <fieldset class="choices">
-            <legend>Which county do you live in?</legend>
-            <small>If yours is missing, enter your ZIP code or add your state.</small>
-            {choices.map(({ county, name, city }) => (
-              <button key={county} type="submit" value={county}>
-                {name} {city !== undefined && <small>{city}</small>}
-              </button>
-            ))}
-          </fieldset>
-        )}
-      </div>
+      <div aria-live="polite">{choices.length > 0 && <Counties of={choices} />}</div>
     </form>
+  );
+}
+
+function Counties({ of: places }: { readonly of: readonly Place[] }) {
+  return (
+    <fieldset class="choices" ref={(element) => element?.scrollIntoView({ block: 'nearest' })}>
+      <legend>{t('Which county do you live in?')}</legend>
+      <small>{t('If yours is missing, enter your ZIP code or add your state.')}</small>
+      {places.map(({ county, name, city }) => (
+        <button key={county} type="submit" value={county}>
+          {say.place(name)} {city !== undefined && <small>{city}</small>}
+        </button>
+      ))}
+    </fieldset>
   );
 }
 
@@ -193,38 +179,4 @@ export async function findPlaces(q: string): Promise<readonly Place[]> {
   if (byZipCode.length > 0) return byZipCode;
   const withPlans = items.filter(({ planYears }) => planYears.length > 0);
   return withPlans.length > 0 ? withPlans : items;
-}
-
-function PersonRow(given: {
-  readonly draft: Draft;
-  readonly index: number;
-  readonly isRequired: boolean;
-  readonly onChange: (draft: Draft) => void;
-}) {
-  const { draft, index, onChange } = given;
-  return (
-    <div class="person">
-      <label for={`age-${index}`}>{index === 0 ? 'Your age' : `Age of person ${index + 1}`}</label>
-      <input
-        id={`age-${index}`}
-        type="number"
-        min={0}
-        max={120}
-        required={given.isRequired}
-        placeholder={index === 0 ? '' : 'Add'}
-        value={draft.age}
-        onInput={({ currentTarget }) => onChange({ ...draft, age: currentTarget.value })}
-      />
-      {draft.age !== '' && (
-        <label class="check">
-          <input
-            type="checkbox"
-            checked={draft.usesTobacco}
-            onChange={() => onChange({ ...draft, usesTobacco: !draft.usesTobacco })}
-          />
-          <span class="hide">Person {index + 1}: </span>Uses tobacco
-        </label>
-      )}
-    </div>
-  );
 }

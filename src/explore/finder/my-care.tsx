@@ -1,48 +1,39 @@
 import { useState } from 'preact/hooks';
-import { careYears, defaultPrices, findDefaultPrice } from '../../plan/care-years.ts';
-import { findNamedServices, namedServices, toServiceName } from '../../plan/service-words.ts';
+import { careYears, findDefaultPrice } from '../../plan/care-years.ts';
 import type { Care, Quote } from '../../plan/types.ts';
+import { say, t, toServiceName } from '../language/language.ts';
+import { Sheet } from '../sheet.tsx';
+import { ServiceSearch } from './service-search.tsx';
 import { changeShopper, isCareYear, type Person, type Shopper } from './shopper.ts';
 
-/** The most services that a quote shows. */
-const maxServices = 20;
-
-const toLabel = (care: Person['care']): string =>
-  typeof care === 'string' ? careYears[care].label : 'My own list';
-
-/** Says which care the yearly cost assumes for the people in a quote. */
-export function describeCare({ people }: Shopper, quote: Quote): string {
-  const quoted = people.filter((_, index) => quote.people[index]?.isQuoted);
-  return [...new Set(quoted.map(({ care }) => toLabel(care)))].join(', ');
-}
-
-/** Asks what care people expect, and which services each plan should show. */
+/** The sheet that asks what care people expect, and which services each plan should show. */
 export function MyCare({ shopper, quote }: { readonly shopper: Shopper; readonly quote: Quote }) {
   const { people } = shopper;
   return (
-    <details class="care card">
-      <summary>
-        <b>My care:</b> {describeCare(shopper, quote)} <small>Change it, or add a service to compare</small>
-      </summary>
+    <Sheet id="care" label={t('My care and drugs')} done={t('See plans')}>
+      <ServiceSearch
+        codes={shopper.services}
+        onChange={(services) => changeShopper({ ...shopper, services })}
+      />
       {people.map(
         (person, index) =>
           quote.people[index]?.isQuoted && (
             <PersonCare
               key={index}
               id={`care-${index}`}
-              label={index === 0 ? 'Care that you expect' : `Care for person ${index + 1}, age ${person.age}`}
+              label={
+                index === 0
+                  ? t('Care that you expect')
+                  : t('Care for person {number}, age {age}', { number: index + 1, age: person.age })
+              }
               care={person.care}
               onChange={(care) =>
-                changeShopper(
-                  { ...shopper, people: people.with(index, { ...person, care }) },
-                  { sort: 'yearlyCost' },
-                )
+                changeShopper({ ...shopper, people: people.with(index, { ...person, care }) })
               }
             />
           ),
       )}
-      <Services codes={shopper.services} onChange={(services) => changeShopper({ ...shopper, services })} />
-    </details>
+    </Sheet>
   );
 }
 
@@ -65,14 +56,14 @@ function PersonCare(given: {
         >
           {Object.entries(careYears).map(([name, { label }]) => (
             <option key={name} value={name}>
-              {label}
+              {t(label)}
             </option>
           ))}
-          <option value="own">My own list</option>
+          <option value="own">{t('My own list of care')}</option>
         </select>
       </div>
       <details open={typeof care !== 'string'}>
-        <summary>See or edit the list</summary>
+        <summary>{t('See or edit the list')}</summary>
         <ul>
           {entries.map((entry, index) => (
             <CareEntry
@@ -98,7 +89,8 @@ function CareEntry(given: {
   readonly onRemove: () => void;
 }) {
   const { service, count = 1, price = findDefaultPrice(service) } = given.entry;
-  const name = defaultPrices.find((each) => each.service === service)?.name ?? toServiceName(service);
+  const name =
+    service === 'insulin' ? t('Insulin, priced as a preferred brand drug') : toServiceName(service);
   const change = (property: 'count' | 'price', input: HTMLInputElement) => {
     if (input.reportValidity()) given.onChange({ ...given.entry, [property]: input.valueAsNumber });
   };
@@ -106,7 +98,8 @@ function CareEntry(given: {
     <li class="entry">
       <span>{name}</span>
       <label>
-        <span class="hide">{name}: </span>Times a year
+        <span class="hide">{name}: </span>
+        {t('Times a year')}
         <input
           {...countRange}
           value={count}
@@ -114,7 +107,8 @@ function CareEntry(given: {
         />
       </label>
       <label>
-        <span class="hide">{name}: </span>Full price, $
+        <span class="hide">{name}: </span>
+        {t('Full price, $')}
         <input
           {...priceRange}
           value={price}
@@ -122,7 +116,8 @@ function CareEntry(given: {
         />
       </label>
       <button type="button" class="plain" onClick={given.onRemove}>
-        Remove<span class="hide"> {name}</span>
+        {t('Remove')}
+        <span class="hide"> {name}</span>
       </button>
     </li>
   );
@@ -142,10 +137,10 @@ function NewCare({ onAdd }: { readonly onAdd: (entry: Care) => void }) {
       }}
     >
       <label>
-        More care
+        {t('More care')}
         <select required value={service} onChange={({ currentTarget }) => setService(currentTarget.value)}>
-          <option value="">Choose a service</option>
-          {namedServices.map(({ code, name }) => (
+          <option value="">{t('Choose a service')}</option>
+          {say.services.map(({ code, name }) => (
             <option key={code} value={code}>
               {name}
             </option>
@@ -153,11 +148,11 @@ function NewCare({ onAdd }: { readonly onAdd: (entry: Care) => void }) {
         </select>
       </label>
       <label>
-        Times a year
+        {t('Times a year')}
         <input {...countRange} name="count" defaultValue="1" />
       </label>
       <label>
-        Full price, $
+        {t('Full price, $')}
         <input
           key={service}
           {...priceRange}
@@ -165,67 +160,7 @@ function NewCare({ onAdd }: { readonly onAdd: (entry: Care) => void }) {
           defaultValue={`${findDefaultPrice(service) ?? ''}`}
         />
       </label>
-      <button type="submit">Add</button>
-    </form>
-  );
-}
-
-/** Finds services in the page itself, so that no server learns what somebody looks for. */
-function Services({
-  codes,
-  onChange,
-}: {
-  readonly codes: readonly string[];
-  readonly onChange: (codes: readonly string[]) => void;
-}) {
-  const [text, setText] = useState('');
-  const found = findNamedServices(text).slice(0, 6);
-  const add = (code: string) => {
-    onChange([...new Set([...codes, code])].slice(-maxServices));
-    setText('');
-    document.getElementById('service')?.focus();
-  };
-  return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (found[0] !== undefined) add(found[0].code);
-      }}
-    >
-      <div class="field">
-        <label for="service">Show what a service costs in each plan</label>
-        <input
-          id="service"
-          type="search"
-          autocomplete="off"
-          placeholder="Therapist, MRI, urgent care"
-          value={text}
-          onInput={({ currentTarget }) => setText(currentTarget.value)}
-        />
-      </div>
-      <p class="row" aria-live="polite">
-        {found.map(({ code, name }) => (
-          <button key={code} type="button" class="chip" onClick={() => add(code)}>
-            Add {name}
-          </button>
-        ))}
-        {found.length === 0 &&
-          text.trim() !== '' &&
-          `We found no service called “${text.trim()}”. For a drug, check the plan’s drug list (formulary). For a doctor or hospital, check its provider directory.`}
-      </p>
-      <p class="row">
-        {codes.map((code) => (
-          <button
-            key={code}
-            type="button"
-            class="chip"
-            onClick={() => onChange(codes.filter((each) => each !== code))}
-          >
-            <span class="hide">Hide </span>
-            {toServiceName(code)} <span aria-hidden="true">×</span>
-          </button>
-        ))}
-      </p>
+      <button type="submit">{t('Add')}</button>
     </form>
   );
 }

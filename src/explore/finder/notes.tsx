@@ -1,38 +1,79 @@
+import { toMoney } from '../../plan/cost-sharing.ts';
 import { isYes } from '../../plan/kind.ts';
-import type { Plan, Quote } from '../../plan/types.ts';
-import { describeCare } from './my-care.tsx';
-import { readKind } from './quotes.ts';
-import { describeShopper, readShopper } from './shopper.ts';
+import type { AssumptionCode } from '../../plan/note-codes.ts';
+import type { Note, Plan, Quote } from '../../plan/types.ts';
+import { placesCredit } from '../data-source.tsx';
+import { say, t } from '../language/language.ts';
+import { isPublished } from '../session.ts';
+import { type Offer, readKind } from './quotes.ts';
+import { readShopper } from './shopper.ts';
+import { describeCare, describeShopper } from './summary.ts';
+
+const urgent: readonly string[] = [
+  'other-county',
+  'no-small-group-plans',
+  'over-income-limit',
+  'near-income-limit',
+  'state-subsidy',
+  'program-ends',
+  'needs-no-coverage',
+  'may-have-program',
+  'separate-policies',
+] satisfies AssumptionCode[];
+
+/** Whether a note belongs above the plans, rather than in the small print. */
+export const isUrgent = ({ code }: Note): boolean => urgent.includes(code);
 
 /** Warns if one of the plans is made up. */
 export function FictionalNote({ plans }: { readonly plans: readonly Plan[] }) {
   const isFictional = plans.some(({ attributes }) => isYes(attributes?.['fictional']));
-  return isFictional ? (
-    <p class="note banner">Fictional example plans, with made-up prices. They are not for sale.</p>
-  ) : null;
+  return isFictional ? <p class="note banner">{describeFictional()}</p> : null;
 }
+
+export const describeFictional = (): string => t('These are fictional examples, and not for sale.');
 
 /** For whom the amounts of a quote are, what they mean, and what they assume. */
 export function OfferNotes({ query, quote }: { readonly query: URLSearchParams; readonly quote: Quote }) {
   return (
     <section class="assumptions" aria-labelledby="assumptions">
-      <h2 id="assumptions">About these prices</h2>
-      <p>{describeShopper(readShopper(query), quote.countyName)}</p>
+      <h2 id="assumptions">{t('About these prices')}</h2>
+      <p>
+        {say.place(quote.countyName)} · {describeShopper(query, quote)}
+      </p>
       {listAssumptions(query, quote).map((text) => (
         <p key={text}>{text}</p>
       ))}
-      <p>{quote.disclaimer}</p>
-      <p>ZIP codes and cities are from GeoNames (geonames.org), licensed under CC BY 4.0.</p>
+      <p>{say.disclaimer(quote)}</p>
+      {/* A published page has its credits in the footer. */}
+      {!isPublished && <p>{t(placesCredit)}</p>}
     </section>
   );
 }
 
 export function listAssumptions(query: URLSearchParams, quote: Quote): string[] {
-  const texts = quote.assumptions.filter(({ code }) => code !== 'fictional').map(({ text }) => text);
+  const texts = quote.assumptions.filter(({ code }) => code !== 'fictional').map(say.assumption);
   if (readKind(query) === 'dental') return texts;
-  const care = describeCare(readShopper(query), quote);
   return [
-    `The estimated yearly cost is 12 premiums plus what you would pay for your care (${care}). The worst case is 12 premiums plus the out-of-pocket maximum; care that is not covered or out of network is extra.`,
+    t(
+      'The estimated yearly cost is 12 premiums plus what you would pay for your care ({care}). The worst case is 12 premiums plus the out-of-pocket maximum; care that is not covered or out of network is extra.',
+      { care: describeCare(readShopper(query), quote) },
+    ),
     ...texts,
   ];
+}
+
+/** Returns what a reader must know about the amounts of one plan. */
+export function listOfferNotes({ item, quote: { planYear }, past }: Offer): string[] {
+  const texts = (item.notes ?? []).map(say.planNote);
+  if (past === undefined) return texts;
+  const values = {
+    planYear,
+    ages: past.people.map(({ age }) => age).join(', '),
+    income: toMoney(past.income),
+  };
+  const ages =
+    past.income === undefined
+      ? t('Amounts for {planYear} use that year’s ages ({ages}).', values)
+      : t('Amounts for {planYear} use that year’s ages ({ages}) and an income of {income}.', values);
+  return [ages, ...texts];
 }

@@ -1,76 +1,112 @@
-import { type Price, toPrice } from '../../plan/cost-sharing.ts';
-import { toServiceName } from '../../plan/service-words.ts';
-import type { QuoteItem } from '../../plan/types.ts';
-import { CompareBox } from '../compare/compared.tsx';
-import { DocumentLinks, Link, Metal } from '../parts.tsx';
+import type { ComponentChildren } from 'preact';
+import type { Price } from '../../plan/cost-sharing.ts';
+import type { Quote, QuoteItem } from '../../plan/types.ts';
+import { CompareBox, CompareLink } from '../compare/compared.tsx';
+import { ExplainedMetal, PlanType, Term, toPriceTerm } from '../glossary.tsx';
+import { say, t, toServiceName } from '../language/language.ts';
+import { toHref } from '../location.ts';
+import { Link, toPremium, toShownId } from '../parts.tsx';
 import { listTerms } from '../plan/terms.ts';
-import { type Figure, listOfferFigures } from './figures.ts';
+import { type Figure, isBeforeCredit, listCardFigures } from './figures.ts';
 import { features, toPublicId } from './quotes.ts';
 
-/** A plan in the list, with what it costs the household. */
+/** A plan with what it costs the household. */
 export function OfferCard(given: {
   readonly query: URLSearchParams;
+  readonly quote: Quote;
   readonly item: QuoteItem;
-  readonly isDental: boolean;
+  readonly isDental?: boolean;
+  /** Why it is one of the plans to start with. */
+  readonly rule?: string;
+  readonly children?: ComponentChildren;
 }) {
-  const { query, item, isDental } = given;
-  const { planName = item.objectId, services = [], notes = [] } = item;
+  const { query, quote, item, rule } = given;
   const id = toPublicId(item);
+  const { planName = toShownId(id), services = [], notes = [] } = item;
   return (
-    <li class="offer card">
+    <li class="offer card" data-place={`${rule === undefined ? 'list' : 'pick'} ${id}`}>
+      {rule !== undefined && <p class="rule">{rule}</p>}
       <div class="title">
-        <h3>
+        <h3 translate={false}>
           <Link to={{ plan: id }}>{planName}</Link>
         </h3>
-        <p class="row">
-          <Metal level={item.metalLevel} variant={item.variant} />
-          <small>{[item.issuer, item.planType, ...listTraits(item)].filter(Boolean).join(' · ')}</small>
+        <p class="price">
+          {toPremium(item.netPremium)}{' '}
+          <small>{isBeforeCredit(quote) ? t('a month, before any tax credit') : t('a month')}</small>
         </p>
-        <CompareBox query={query} id={id} name={planName}>
-          Compare
-        </CompareBox>
+        <p class="about">
+          <ExplainedMetal level={item.metalLevel} variant={item.variant} isInList />
+          <PlanType type={item.planType} isInList />
+          <span translate={false}>{item.issuer}</span>
+        </p>
       </div>
-      <Figures of={listOfferFigures(item, isDental)} />
-      {services.length > 0 && (
-        <dl class="services">
-          {services.map((service) => (
-            <div key={service.service}>
-              <dt>{toServiceName(service.service)}</dt>
-              <dd>
-                {/* The types differ only in properties that are undefined, which JSON does not have. */}
-                {service.covered === undefined ? 'Not listed' : toPrice(service as Price)}
+      <Figures of={listCardFigures(item, given.isDental === true)} isInList />
+      <div class="details">
+        {given.children}
+        {services.length > 0 && (
+          <ul class="services">
+            {services.map((service) => (
+              <li key={service.service}>
+                {toServiceName(service.service)}:{' '}
+                <Term of={toPriceTerm(service)} isInList>
+                  <b>{describeService(service)}</b>
+                </Term>
                 {listTerms(service).map((text) => (
                   <small key={text}>{text}</small>
                 ))}
-              </dd>
-            </div>
-          ))}
-        </dl>
-      )}
-      {notes.map(({ code, text }) => (
-        <p key={code} class="more">
-          {text}
-        </p>
-      ))}
-      <DocumentLinks documents={item.documents} class="row documents" />
+              </li>
+            ))}
+          </ul>
+        )}
+        {notes.map((note) => (
+          <p key={note.code} class="more">
+            {say.planNote(note)}
+          </p>
+        ))}
+      </div>
+      <p class="actions screen">
+        <CompareBox query={query} id={id} name={planName}>
+          {t('Compare')}
+        </CompareBox>
+        {query.has('compare', id) && query.getAll('compare').length > 1 ? (
+          <CompareLink query={query} />
+        ) : (
+          // The keyboard reaches the same page by the plan's name.
+          <a href={toHref({ plan: id })} tabIndex={-1}>
+            {t('How to enroll')}
+          </a>
+        )}
+      </p>
     </li>
   );
 }
 
+export const describeService = (terms: NonNullable<QuoteItem['services']>[number] | undefined): string =>
+  // The types differ only in properties that are undefined, which JSON does not have.
+  terms?.covered === undefined ? t('Not listed') : say.price(terms as Price);
+
 export function listTraits(item: QuoteItem): string[] {
   const traits = Object.entries(features).flatMap(([name, text]) =>
-    item[name as keyof typeof features] ? [text] : [],
+    item[name as keyof typeof features] ? [t(text)] : [],
   );
   if (item.needsReferral === undefined) return traits;
-  return [item.needsReferral ? 'Specialists need a referral' : 'No referrals needed', ...traits];
+  return [item.needsReferral ? t('Specialists need a referral') : t('No referrals needed'), ...traits];
 }
 
-export function Figures(given: { readonly of: readonly Figure[]; readonly class?: string }) {
+export function Figures(given: {
+  readonly of: readonly Figure[];
+  readonly class?: string;
+  readonly isInList?: boolean;
+}) {
   return (
     <dl class={`figures ${given.class ?? ''}`}>
-      {given.of.map(({ name, text, notes }) => (
+      {given.of.map(({ name, term, text, notes }) => (
         <div key={name}>
-          <dt>{name}</dt>
+          <dt>
+            <Term of={term} isInList={given.isInList}>
+              {name}
+            </Term>
+          </dt>
           <dd>
             {text}
             {notes.map((note) => (

@@ -1,91 +1,83 @@
 /** The finder's list as a workbook: the same filters, order and amounts, and all pages. */
-import { type Price, toPrice } from '../../plan/cost-sharing.ts';
-import { toServiceName } from '../../plan/service-words.ts';
 import type { Quote, QuoteItem } from '../../plan/types.ts';
 import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../../plan-files/sheets/sheet.ts';
-import { toCount, toShownId, toVariantLabel } from '../parts.tsx';
+import { countPlans, say, t, toServiceName } from '../language/language.ts';
+import { toLevelName, toVariantLabel } from '../language/levels.ts';
+import { toShownId } from '../parts.tsx';
 import { listTerms } from '../plan/terms.ts';
 import { listOfferFigures } from './figures.ts';
-import { listAssumptions } from './notes.tsx';
-import { listTraits } from './offer-card.tsx';
-import { features, kinds, postQuote, readKind, readSort, sorts, toListRequest } from './quotes.ts';
-import { describeShopper, readShopper } from './shopper.ts';
-
-/** The most that one quote returns. */
-const limit = 200;
+import { describeFictional, listAssumptions } from './notes.tsx';
+import { describeService, listTraits } from './offer-card.tsx';
+import { kinds, listSorts, quoteFirst, readKind, readSort, toFeatureName, toListRequest } from './quotes.ts';
+import { describeShopper } from './summary.ts';
 
 export async function toOfferSheets(query: URLSearchParams): Promise<Sheet[]> {
-  const request = { ...toListRequest(query), include: [], limit };
-  const quote = await postQuote({ ...request, offset: 0 });
-  const items = [...quote.items];
-  for (let offset = limit; offset < quote.total; offset += limit)
-    items.push(...(await postQuote({ ...request, offset })).items);
-  const isDental = readKind(query) === 'dental';
-  return [toSheet('Plans', listColumns(items, isDental), items), describeList(query, quote)];
+  const quote = await quoteFirst(Infinity, { ...toListRequest(query), include: [] });
+  const columns = listColumns(quote, readKind(query) === 'dental');
+  return [toSheet(t('Plans'), columns, quote.items), describeList(query, quote)];
 }
 
-function listColumns([first]: readonly QuoteItem[], isDental: boolean): ItemColumn<QuoteItem>[] {
-  const figures = first === undefined ? [] : listOfferFigures(first, isDental);
+function listColumns(quote: Quote, isDental: boolean): ItemColumn<QuoteItem>[] {
+  const [first] = quote.items;
+  const listFigures = (item: QuoteItem) => listOfferFigures(item, quote, isDental);
   const listNotes = (item: QuoteItem) => [
-    ...listOfferFigures(item, isDental).flatMap(({ name, text, amount, notes }) => {
+    ...listFigures(item).flatMap(({ name, text, amount, notes }) => {
       // A cell has only an amount that holds for the whole household.
       const details = amount === undefined ? [[text, ...notes].join(' ')] : notes;
       return details.length === 0 ? [] : `${name}: ${details.join(', ')}.`;
     }),
-    ...(item.notes ?? []).map(({ text }) => text),
+    ...(item.notes ?? []).map(say.planNote),
   ];
   return [
-    { title: 'Plan', value: ({ planName, objectId }) => planName ?? objectId },
-    { title: 'Plan ID', value: ({ objectId }) => toShownId(objectId) },
-    { title: 'Metal level', value: ({ metalLevel }) => metalLevel },
-    { title: 'Variant', value: ({ variant }) => toVariantLabel(variant) },
-    { title: 'Insurer', value: ({ issuer }) => issuer },
-    { title: 'Plan type', value: ({ planType }) => planType },
-    { title: 'Premium before credit', format: 'money', value: ({ premium }) => premium },
-    ...figures.map(({ name }, at) => ({
+    { title: t('Plan'), value: ({ planName, objectId }) => planName ?? objectId },
+    { title: t('Plan ID'), value: ({ objectId }) => toShownId(objectId) },
+    { title: t('Metal level'), value: ({ metalLevel }) => metalLevel && toLevelName(metalLevel) },
+    { title: t('Variant'), value: ({ variant }) => toVariantLabel(variant) },
+    { title: t('Insurer'), value: ({ issuer }) => issuer },
+    { title: t('Plan type'), value: ({ planType }) => planType },
+    { title: t('Premium before credit'), format: 'money', value: ({ premium }) => premium },
+    ...(first === undefined ? [] : listFigures(first)).map(({ name }, at) => ({
       title: name,
       format: 'money' as const,
-      value: (item: QuoteItem) => listOfferFigures(item, isDental)[at]?.amount,
+      value: (item: QuoteItem) => listFigures(item)[at]?.amount,
     })),
     ...(first?.services ?? []).map(({ service }, at) => ({
       title: toServiceName(service),
-      value: ({ services = [] }: QuoteItem) => {
-        const terms = services[at];
-        // The types differ only in properties that are undefined, which JSON does not have.
-        return terms?.covered === undefined
-          ? 'Not listed'
-          : [toPrice(terms as Price), ...listTerms(terms)].join('. ');
-      },
+      value: ({ services = [] }: QuoteItem) =>
+        [describeService(services[at]), ...listTerms(services[at] ?? {})].join('. '),
     })),
-    { title: 'Features', value: (item) => listTraits(item).join(', ') || undefined },
-    { title: 'Notes', value: (item) => listNotes(item).join(' ') || undefined },
-    { title: 'Summary of Benefits and Coverage', value: ({ documents }) => documents?.['sbc'] },
+    { title: t('Features'), value: (item) => listTraits(item).join(', ') || undefined },
+    { title: t('Notes'), value: (item) => listNotes(item).join(' ') || undefined },
+    { title: t('Summary of Benefits and Coverage'), value: ({ documents }) => documents?.['sbc'] },
   ];
 }
 
 function describeList(query: URLSearchParams, quote: Quote): Sheet {
-  const { countyName, planYear, subsidy, leftOut, leftOutTotal, assumptions, disclaimer } = quote;
+  const { countyName, planYear, subsidy, leftOut, leftOutTotal, assumptions } = quote;
   const [premiumMax, deductibleMax] = [query.get('premiumMax'), query.get('deductibleMax')];
   const filters = [
-    ...['metalLevel', 'planType', 'issuer'].flatMap((name) => query.getAll(name)),
-    ...Object.entries(features).map(([name, text]) => query.has('feature', name) && text),
-    premiumMax && `Premium up to $${premiumMax}`,
-    deductibleMax && `Deductible up to $${deductibleMax}`,
+    ...query.getAll('metalLevel').map(toLevelName),
+    ...['planType', 'issuer'].flatMap((name) => query.getAll(name)),
+    ...query.getAll('feature').map(toFeatureName),
+    premiumMax && `${t('Monthly premium')} ≤ $${premiumMax}`,
+    deductibleMax && `${t('Deductible')} ≤ $${deductibleMax}`,
   ];
   const names = leftOut.map(({ planName, objectId }) => planName ?? objectId);
   const notes = [
-    subsidy?.detail,
-    leftOutTotal > 0 && `${toCount(leftOutTotal, 'other plan')} could not be priced: ${names.join(', ')}.`,
-    assumptions.find(({ code }) => code === 'fictional')?.text,
+    subsidy && say.subsidy(subsidy),
+    leftOutTotal > 0 &&
+      `${t('We could not price {plans}', { plans: countPlans(leftOutTotal) })}: ${names.join(', ')}.`,
+    assumptions.some(({ code }) => code === 'fictional') && describeFictional(),
     ...listAssumptions(query, quote),
-    disclaimer,
+    say.disclaimer(quote),
   ];
+  const list = { plans: t(kinds[readKind(query)]), county: say.place(countyName), year: planYear };
   return toAboutSheet([
-    ['List', `${kinds[readKind(query)]} in ${countyName} for ${planYear}`],
-    ['Household', describeShopper(readShopper(query), query.get('zipCode'))],
-    ['Filters', filters.filter(Boolean).join(', ') || 'None'],
-    ['Off-exchange plans', query.has('exchange', 'any') ? 'Included' : 'Not included'],
-    ['Sorted by', sorts[readSort(query)]],
-    ...notes.flatMap((text) => (text ? [['Note', text] as const] : [])),
+    [t('List'), t('{plans} in {county} for {year}', list)],
+    [t('Household'), describeShopper(query, quote)],
+    [t('Filters'), filters.filter(Boolean).join(', ') || t('None')],
+    [t('Off-exchange plans'), query.has('exchange', 'any') ? t('Included') : t('Not included')],
+    [t('Sorted by'), listSorts(query)[readSort(query)] ?? ''],
+    ...notes.flatMap((text) => (text ? [[t('Note'), text] as const] : [])),
   ]);
 }

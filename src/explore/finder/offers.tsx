@@ -1,102 +1,144 @@
 import type { Quote } from '../../plan/types.ts';
-import { Compared } from '../compare/compared.tsx';
+import { findExchange } from '../enroll/exchanges.ts';
 import { DownloadButton } from '../files/download.tsx';
-import { Amount, Choices, FilterSheet, SortBy, Tick } from '../filters.tsx';
-import { readPage } from '../location.ts';
-import { Link, Pages, toCount } from '../parts.tsx';
+import { SortBy } from '../filters.tsx';
+import { countPlans, say, type Text, t } from '../language/language.ts';
+import { navigate, readPage, toHref } from '../location.ts';
+import { Link, OutLink, toShownId } from '../parts.tsx';
 import { openSheet } from '../sheet.tsx';
 import { MyCare } from './my-care.tsx';
-import { OfferNotes } from './notes.tsx';
 import { OfferCard } from './offer-card.tsx';
+import { OfferFilters } from './offer-filters.tsx';
 import { toOfferSheets } from './offers-workbook.ts';
-import { features, noFilters, pageSize, readSort, sorts } from './quotes.ts';
-import type { Shopper } from './shopper.ts';
+import { kinds, listSorts, noFilters, pageSize, readKind, readSort } from './quotes.ts';
+import { readShopper } from './shopper.ts';
 
 /** The plans of a quote, with all that narrows and sorts them. */
 export function Offers(given: {
+  /** What the controls show. */
   readonly query: URLSearchParams;
-  readonly shopper: Shopper;
+  /** What the quote is for. It differs while the next one is loading. */
+  readonly quoted: URLSearchParams;
   readonly quote: Quote;
-  readonly isDental: boolean;
+  readonly years: readonly number[];
 }) {
-  const { query, shopper, quote, isDental } = given;
-  const { total, facets, items } = quote;
-  const count = toCount(total, 'plan');
+  const { query, quoted, quote } = given;
+  const { total, items } = quote;
+  const hasCare = readKind(query) !== 'dental';
   const filterCount = Object.keys(noFilters).flatMap((name) =>
     name === 'page' ? [] : query.getAll(name),
   ).length;
-  const { yearlyCost, worstCase, ...dentalSorts } = sorts;
   return (
-    <div class="find">
-      <FilterSheet count={count}>
-        <Choices
-          query={query}
-          name="metalLevel"
-          title={isDental ? 'Coverage level' : 'Metal level'}
-          counts={facets?.metalLevel}
-        />
-        <Choices query={query} name="planType" title="Plan type" counts={facets?.planType} />
-        <Choices query={query} name="issuer" title="Insurer" counts={facets?.issuer} />
-        <Choices query={query} name="feature" title="Features" counts={facets?.features} names={features} />
-        <fieldset>
-          <legend>Maximum amounts</legend>
-          <Amount query={query} name="premiumMax" text="Monthly premium, $" />
-          <Amount query={query} name="deductibleMax" text="Deductible, $" />
-        </fieldset>
-        <ul>
-          <Tick query={query} name="exchange" value="any" text="Include off-exchange plans" />
-        </ul>
-      </FilterSheet>
-      <div>
-        {!isDental && <MyCare shopper={shopper} quote={quote} />}
-        <div class="tools row">
-          <h2 id="count" aria-live="polite">
-            {count}
-          </h2>
-          <button class="phone" type="button" onClick={() => openSheet('filters')}>
-            Filters <small>{filterCount || ''}</small>
-          </button>
-          {filterCount > 0 && <Link to={noFilters}>Clear filters</Link>}
-          <SortBy sorts={isDental ? dentalSorts : sorts} value={readSort(query)} />
-          {total > 0 && <DownloadButton fileName="quote" toSheets={() => toOfferSheets(query)} />}
-        </div>
-        {total === 0 && (
-          <p class="card part">
-            {filterCount > 0
-              ? 'No plans match these filters.'
-              : `We found no plans of this kind for your household in ${quote.countyName} for ${quote.planYear}. HealthCare.gov lists all Marketplace plans.`}
-          </p>
-        )}
-        <ol class="offers" aria-labelledby="count">
-          {items.map((item) => (
-            <OfferCard key={item.objectId} query={query} item={item} isDental={isDental} />
-          ))}
-        </ol>
-        <Pages page={readPage(query)} last={Math.max(Math.ceil(total / pageSize), 1)} />
-        <LeftOut quote={quote} />
-        <OfferNotes query={query} quote={quote} />
-        <Compared query={query} />
+    <section aria-labelledby="count">
+      <div class="heading">
+        <h2 id="count" aria-live="polite">
+          {countPlans(total)}
+        </h2>
+        {filterCount > 0 && <Link to={noFilters}>{t('Clear filters')}</Link>}
       </div>
-    </div>
+      <div class="tools chips row">
+        <button type="button" onClick={() => openSheet('filters')}>
+          {t('Filters')} <small>{filterCount || ''}</small>
+        </button>
+        <SortBy sorts={listSorts(query)} value={readSort(query)} />
+        {hasCare && (
+          <button type="button" onClick={() => openSheet('care')}>
+            {t('My care and drugs')}
+          </button>
+        )}
+        <KindChoice query={query} />
+      </div>
+      <OfferFilters years={given.years} query={query} quote={quote} />
+      {hasCare && <MyCare shopper={readShopper(query)} quote={quote} />}
+      {total === 0 &&
+        (filterCount > 0 ? (
+          <p class="card part">{t('No plans match these filters.')}</p>
+        ) : (
+          <NoPlans quote={quote} />
+        ))}
+      <ol class="offers" aria-labelledby="count">
+        {items.map((item) => (
+          <OfferCard
+            key={item.objectId}
+            query={query}
+            quote={quote}
+            item={item}
+            isDental={readKind(quoted) === 'dental'}
+          />
+        ))}
+      </ol>
+      <p class="pages row">
+        {items.length < total && <ShowMore query={query} shown={items.length} total={total} />}
+        {total > 0 && <DownloadButton fileName="quote" toSheets={() => toOfferSheets(query)} />}
+      </p>
+      <LeftOut quote={quote} />
+    </section>
   );
 }
 
-const reasons: Readonly<Record<Quote['leftOut'][number]['reason'], string>> = {
+function KindChoice({ query }: { readonly query: URLSearchParams }) {
+  return (
+    <select
+      aria-label={t('Coverage type')}
+      value={readKind(query)}
+      onChange={({ currentTarget }) => {
+        navigate(toHref({ ...noFilters, kind: currentTarget.value, compare: '', sort: '', currentPlan: '' }));
+        scrollTo(0, 0);
+      }}
+    >
+      {Object.entries(kinds).map(([name, text]) => (
+        <option key={name} value={name}>
+          {t(text)}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+function ShowMore(given: {
+  readonly query: URLSearchParams;
+  readonly shown: number;
+  readonly total: number;
+}) {
+  const show = () => {
+    // The keyboard goes on at the first new plan.
+    document.querySelector<HTMLElement>('ol.offers > :last-child input')?.focus({ preventScroll: true });
+    navigate(toHref({ page: `${readPage(given.query) + 1}` }), 'replaceState');
+  };
+  return (
+    <button type="button" class="go" onClick={show}>
+      {t('Show {count} more', { count: Math.min(pageSize, given.total - given.shown) })}
+    </button>
+  );
+}
+
+function NoPlans({ quote }: { readonly quote: Quote }) {
+  const { name, url } = findExchange(quote, say.language);
+  const values = { county: say.place(quote.countyName), year: quote.planYear };
+  return (
+    <p class="card part">
+      {t('We found no plans of this kind for your household in {county} for {year}.', values)}{' '}
+      <OutLink href={url}>{t('See all Marketplace plans at {site}', { site: name })}</OutLink>
+    </p>
+  );
+}
+
+const reasons = {
   'needs-zip-code': 'it depends on your ZIP code',
   'unknown-rate': 'we have no rate for your household',
   'no-family-tier': 'it has no family tier that fits your household',
   'missing-variant': 'we do not have the version of it that you would get',
-};
+} as const satisfies Record<Quote['leftOut'][number]['reason'], Text>;
 
 function LeftOut({ quote: { leftOut, leftOutTotal } }: { readonly quote: Quote }) {
   if (leftOutTotal === 0) return null;
   return (
     <details class="note banner">
-      <summary>{toCount(leftOutTotal, 'other plan')} could not be priced</summary>
+      <summary>{t('We could not price {plans}', { plans: countPlans(leftOutTotal) })}</summary>
       <ul>
-        {leftOut.map(({ objectId, planName = objectId, reason }) => (
+        {leftOut.map(({ objectId, planName = toShownId(objectId), reason }) => (
           <li key={objectId}>
-            {planName}: {reasons[reason]}.
+            {planName}: {t(reasons[reason])}.
           </li>
         ))}
       </ul>

@@ -1,11 +1,10 @@
 /** Turns the state of the page into requests for quotes. */
-
-import { toMoney } from '../../plan/cost-sharing.ts';
 import { parseObjectId, splitVariant, toObjectId, variantLabels } from '../../plan/id.ts';
+import { pediatricAgeLimit } from '../../plan/programs.ts';
 import type { Plan, Quote, QuoteItem, QuotePerson, QuoteRequest, Renewal } from '../../plan/types.ts';
 import { toYearEarlier } from '../../plan/year-earlier.ts';
 import { client, listPlans, take } from '../api.ts';
-import { readPage } from '../location.ts';
+import { t } from '../language/language.ts';
 import { isSearch } from '../search/search.ts';
 import { hasPlace, type Person, readShopper, toNumber } from './shopper.ts';
 
@@ -28,16 +27,26 @@ export const features = {
   hasAdultDental: 'Dental for adults',
 } as const;
 
-export const sorts = {
-  netPremium: 'Monthly premium',
-  yearlyCost: 'Estimated yearly cost',
-  worstCase: 'Worst case',
-  deductible: 'Deductible',
-  outOfPocketLimit: 'Out-of-pocket maximum',
-} as const;
+/** A feature that the page does not know keeps its name. */
+export const toFeatureName = (name: string): string =>
+  Object.hasOwn(features, name) ? t(features[name as keyof typeof features]) : name;
 
-export const readSort = (query: URLSearchParams): keyof typeof sorts =>
-  (Object.keys(sorts) as (keyof typeof sorts)[]).find((name) => name === query.get('sort')) ?? 'netPremium';
+type Sort = NonNullable<QuoteRequest['sort']>;
+
+/** Returns how a list can be sorted, the default first. */
+export function listSorts(query: URLSearchParams): Readonly<Partial<Record<Sort, string>>> {
+  return {
+    ...(readKind(query) !== 'dental' && { yearlyCost: t('Yearly cost'), worstCase: t('Worst case') }),
+    netPremium: t('Monthly premium'),
+    deductible: t('Deductible'),
+    outOfPocketLimit: t('Out-of-pocket maximum'),
+  };
+}
+
+export function readSort(query: URLSearchParams): Sort {
+  const sorts = Object.keys(listSorts(query)) as Sort[];
+  return sorts.find((name) => name === query.get('sort')) ?? sorts[0] ?? 'netPremium';
+}
 
 /** The parameters that narrow the list, without values. */
 export const noFilters = {
@@ -50,16 +59,22 @@ export const noFilters = {
   page: '',
 };
 
-const dentalServices = [
-  'dental-checkup-child',
-  'routine-dental-adult',
-  'basic-dental-adult',
-  'major-dental-adult',
-];
+/** A checkup and major care: each for children or adults, as far as the household has them. */
+function listDentalServices(people: readonly Person[]): string[] {
+  const ages = people.filter(({ needsNoCoverage }) => !needsNoCoverage).map(({ age }) => age);
+  return [
+    Math.min(...ages) < pediatricAgeLimit ? 'dental-checkup-child' : 'routine-dental-adult',
+    Math.max(...ages) < pediatricAgeLimit ? 'major-dental-child' : 'major-dental-adult',
+  ];
+}
 
-function toPerson({ care, hasNoProgram, ...person }: Person, hasCare: boolean): QuotePerson {
+function toPerson(given: Person, hasCare: boolean): QuotePerson {
+  const { care, relationship, needsNoCoverage, getsNoCredit, hasNoProgram, ...person } = given;
   return {
     ...person,
+    ...(relationship && { relationship }),
+    ...(needsNoCoverage && { needsCoverage: false }),
+    ...(getsNoCredit && { isCreditEligible: false }),
     ...(hasNoProgram && { program: 'none' }),
     ...(hasCare && (typeof care === 'string' ? { careYear: care } : { care: [...care] })),
   };
@@ -67,7 +82,7 @@ function toPerson({ care, hasNoProgram, ...person }: Person, hasCare: boolean): 
 
 /** Returns who asks for which kind of plan, and where. */
 export function toRequest(query: URLSearchParams): QuoteRequest {
-  const { people, income, householdSize, services } = readShopper(query);
+  const { people, income, householdSize, hasExemption, services } = readShopper(query);
   const [county, zipCode, kind] = [query.get('county'), query.get('zipCode'), readKind(query)];
   const isDental = kind === 'dental';
   return {
@@ -76,8 +91,9 @@ export function toRequest(query: URLSearchParams): QuoteRequest {
     ...(query.has('planYear') && { planYear: Math.max(...query.getAll('planYear').map(Number)) }),
     ...(income !== undefined && { income }),
     ...(householdSize !== undefined && { householdSize }),
+    ...(hasExemption && { hasCatastrophicExemption: true }),
     people: people.map((person) => toPerson(person, !isDental)),
-    services: isDental ? dentalServices : [...services],
+    services: isDental ? listDentalServices(people) : [...services],
     coverage: isDental ? 'dental' : 'medical',
     market: kind === 'small-group' ? kind : 'individual',
     exchange: query.has('exchange', 'any') ? 'any' : 'on',
@@ -99,14 +115,30 @@ export function toListRequest(query: URLSearchParams): QuoteRequest {
       ...Object.fromEntries(wanted.map((name) => [name, true])),
     },
     sort: readSort(query),
-    offset: (readPage(query) - 1) * pageSize,
-    limit: pageSize,
-    include: ['facets'],
+    include: readKind(query) === 'dental' ? ['facets'] : ['facets', 'picks'],
   };
 }
 
 export const postQuote = (body: QuoteRequest, signal: AbortSignal | null = null): Promise<Quote> =>
   take(client.POST('/v1/quotes', { body, signal }));
+
+/** The most plans that one request returns. */
+const maxLimit = 200;
+
+/** Returns a quote with its first `count` plans. */
+export async function quoteFirst(
+  count: number,
+  request: QuoteRequest,
+  signal: AbortSignal | null = null,
+): Promise<Quote> {
+  const from = (offset: number) =>
+    postQuote({ ...request, offset, limit: Math.min(count - offset, maxLimit) }, signal);
+  const quote = await from(0);
+  const items = [...quote.items];
+  for (let offset = maxLimit; offset < Math.min(count, quote.total); offset += maxLimit)
+    items.push(...(await from(offset)).items);
+  return { ...quote, items };
+}
 
 /** Returns the id of a plan for an address. A variant with cost-sharing reductions would give the income away. */
 export function toPublicId({ objectId, variant }: Pick<QuoteItem, 'objectId' | 'variant'>): string {
@@ -120,6 +152,8 @@ export function toPublicId({ objectId, variant }: Pick<QuoteItem, 'objectId' | '
 export interface Offer {
   readonly item: QuoteItem;
   readonly quote: Quote;
+  /** The household as it was then, if the plan is of an earlier year. */
+  readonly past?: QuoteRequest;
 }
 
 /** Whether plans are shown for a shopper, rather than as they are stored. */
@@ -147,7 +181,7 @@ export async function findOffer(
   const yearsBack = planYear === 0 ? 0 : Math.min(shopperYear - planYear, maxAge);
   if (yearsBack > 0) request = { ...request, ...readPreviousIncome(query) };
   for (let count = 0; count < yearsBack; count++) request = toYearEarlier(request);
-  if (request.people.length === 0) return undefined;
+  if (request.people.every(({ needsCoverage }) => needsCoverage === false)) return undefined;
   const isOffExchange = splitVariant(parseObjectId(id)?.id ?? '').variant === '00';
   const quote = await postQuote(
     {
@@ -159,14 +193,7 @@ export async function findOffer(
     signal,
   );
   const item = quote.items.find((each) => each.objectId === id || toPublicId(each) === id);
-  if (item === undefined || yearsBack <= 0) return item && { item, quote };
-  const income = request.income === undefined ? '' : ` and an income of ${toMoney(request.income)}`;
-  const ages = request.people.map(({ age }) => age).join(', ');
-  const note = {
-    code: 'year-younger',
-    text: `Amounts for ${planYear} use that year’s ages (${ages})${income}.`,
-  };
-  return { item: { ...item, notes: [note, ...(item.notes ?? [])] }, quote };
+  return item && { item, quote, ...(yearsBack > 0 && { past: request }) };
 }
 
 const toYear = (id: string | null): number => parseObjectId(id ?? '')?.planYear ?? 0;
@@ -193,7 +220,7 @@ export async function findRenewal(
     if (!error.message.includes('/currentPlan')) throw error;
   });
   if (quote?.renewal !== undefined) return quote.renewal;
-  throw new Error('We cannot find your current plan among those sold at this address. Select it again.');
+  throw new Error(t('We cannot find your current plan among those sold at this address. Select it again.'));
 }
 
 /** Returns the ids of a plan's on-exchange variants. To ask for them all hides which one a shopper gets, and so their income. */

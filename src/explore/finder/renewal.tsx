@@ -5,20 +5,24 @@ import { fromCents, toCents } from '../../plan/money.ts';
 import type { Plan, Quote, QuoteItem, QuoteRequest, Renewal } from '../../plan/types.ts';
 import { useLoaded } from '../api.ts';
 import { maxCompared } from '../compare/compared.tsx';
-import { Changed, Link, Loaded, Metal, toCount, toPremium } from '../parts.tsx';
+import { ExplainedMetal } from '../glossary.tsx';
+import { countPlans, say, t } from '../language/language.ts';
+import { Changed, Link, Loaded, toPremium } from '../parts.tsx';
 import { listBenefitChanges } from './benefit-changes.ts';
 import { listRenewalFigures } from './figures.ts';
+import { IncomeForm } from './income.tsx';
 import { Figures } from './offer-card.tsx';
 import { findRenewal, noFilters, postQuote, readShopperPlan, toPublicId, toRequest } from './quotes.ts';
-import { changeShopper, incomePattern, readShopper, toIncome } from './shopper.ts';
+import { readShopper } from './shopper.ts';
 
 const shownChanges = 5;
 const shownPlans = 3;
 
-interface Cheaper {
+/** What the shopper could buy instead. */
+interface Others {
   readonly items: readonly QuoteItem[];
-  readonly total: number;
-  readonly premiumMax: number;
+  /** If the renewal has a premium: the most that a cheaper plan costs, and how many there are. */
+  readonly cheaper?: { readonly premiumMax: number; readonly total: number };
 }
 
 /** What becomes of the shopper's current plan, and which plans would now cost less. */
@@ -29,30 +33,28 @@ export function RenewalCard({ query, quote }: { readonly query: URLSearchParams;
   const isFamily = quote.people.filter(({ isQuoted }) => isQuoted).length > 1;
   return (
     <Loaded of={found}>
-      {({ renewal, before, after, cheaper }) => {
+      {({ renewal, before, after, others }) => {
         const own = [before, after].flatMap((plan) =>
           plan === undefined ? [] : toPublicId({ objectId: plan.objectId, variant: findKind(plan).variant }),
         );
         const checked = query.getAll('compare');
-        const others = checked.length > 0 ? checked : (cheaper?.items ?? quote.items).map(toPublicId);
-        const proposed = [...new Set([...own, ...others])].slice(0, maxCompared);
+        const rest = checked.length > 0 ? checked : others.items.map(toPublicId);
+        const proposed = [...new Set([...own, ...rest])].slice(0, maxCompared);
         return (
           <section class="renewal card part" aria-labelledby="renewal">
             <div class="row">
-              <h2 id="renewal">{renewal.detail}</h2>
+              <h2 id="renewal">{say.renewal(renewal)}</h2>
               <Link to={{ view: 'compare', plan: proposed }} class="button push">
-                Compare and print
+                {t('Compare and print')}
               </Link>
             </div>
             <Figures of={listRenewalFigures(renewal)} />
-            {after !== undefined && (
-              <div class="halves">
-                {before !== undefined && <BenefitChanges before={before} after={after} isFamily={isFamily} />}
-                {cheaper !== undefined && <CheaperPlans of={cheaper} />}
-              </div>
-            )}
+            <div class="halves">
+              {before && after && <BenefitChanges before={before} after={after} isFamily={isFamily} />}
+              <OtherPlans of={others} />
+            </div>
             <p>
-              <small>{renewal.notes.map(({ text }) => text).join(' ')}</small>
+              <small>{renewal.notes.map(say.renewalNote).join(' ')}</small>
             </p>
             {quote.subsidy !== undefined && <PreviousIncome query={query} year={planYear - 1} />}
           </section>
@@ -69,28 +71,31 @@ async function load(query: URLSearchParams, planYear: number, signal: AbortSigna
       objectId === undefined ? undefined : readShopperPlan(objectId, signal),
     ),
   );
-  const cheaper = await findCheaper({ ...toRequest(query), planYear }, renewal, after?.metalLevel, signal);
-  return { renewal, before, after, cheaper };
+  const others = await findOthers(
+    { ...toRequest(query), planYear },
+    renewal,
+    (after ?? before)?.metalLevel,
+    signal,
+  );
+  return { renewal, before, after, others };
 }
 
-/** Plans of the successor's metal level come first: the cheapest of all usually cover much less. */
-async function findCheaper(
+/** Plans of the same metal level come first: the cheapest of all usually cover much less. */
+async function findOthers(
   request: QuoteRequest,
   { premium, netPremium = premium }: Renewal,
   metalLevel: string | undefined,
   signal: AbortSignal,
-): Promise<Cheaper | undefined> {
-  if (netPremium === undefined) return undefined;
-  const premiumMax = fromCents(toCents(netPremium) - 1);
-  if (premiumMax < 0) return { items: [], total: 0, premiumMax };
+): Promise<Others> {
+  const premiumMax = netPremium === undefined ? undefined : fromCents(toCents(netPremium) - 1);
+  if (premiumMax !== undefined && premiumMax < 0) return { items: [], cheaper: { premiumMax, total: 0 } };
+  const filter = premiumMax === undefined ? {} : { netPremiumMax: premiumMax };
   const find = (levels: string[]) =>
-    postQuote(
-      { ...request, limit: shownPlans, filter: { netPremiumMax: premiumMax, metalLevel: levels } },
-      signal,
-    );
+    postQuote({ ...request, limit: shownPlans, filter: { ...filter, metalLevel: levels } }, signal);
   const [alike, all] = await Promise.all([find(metalLevel === undefined ? [] : [metalLevel]), find([])]);
   const byId = new Map([...alike.items, ...all.items].map((item) => [item.objectId, item]));
-  return { items: [...byId.values()].slice(0, shownPlans), total: all.total, premiumMax };
+  const items = [...byId.values()].slice(0, shownPlans);
+  return premiumMax === undefined ? { items } : { items, cheaper: { premiumMax, total: all.total } };
 }
 
 function BenefitChanges(given: { readonly before: Plan; readonly after: Plan; readonly isFamily: boolean }) {
@@ -99,22 +104,24 @@ function BenefitChanges(given: { readonly before: Plan; readonly after: Plan; re
   const [from, to] = [findKind(before).variant, findKind(after).variant];
   return (
     <div>
-      <h3>What changes in network</h3>
+      <h3>{t('What changes in network')}</h3>
       {from !== to && (
         <p>
-          Your cost-sharing level changes: <Metal level={before.metalLevel} variant={from} /> →{' '}
-          <Metal level={after.metalLevel} variant={to} />
+          {t('Your cost-sharing level changes:')} <ExplainedMetal level={before.metalLevel} variant={from} />{' '}
+          → <ExplainedMetal level={after.metalLevel} variant={to} />
         </p>
       )}
-      {lines.length === 0 && <p>The stored deductibles, maximums and copays stay the same.</p>}
+      {lines.length === 0 && (
+        <p>{t('The deductibles, maximums and copays that we know of stay the same.')}</p>
+      )}
       <ChangeLines lines={lines.slice(0, shownChanges)} />
       {lines.length > shownChanges && (
         <details>
-          <summary>{toCount(lines.length - shownChanges, 'more change')}</summary>
+          <summary>{t('Show {count} more', { count: lines.length - shownChanges })}</summary>
           <ChangeLines lines={lines.slice(shownChanges)} />
         </details>
       )}
-      <small>Doctors and drug lists can change, too. Check them with the insurer.</small>
+      <small>{t('Doctors and drug lists can change, too. Check them with the insurer.')}</small>
     </div>
   );
 }
@@ -131,54 +138,43 @@ function ChangeLines({ lines }: { readonly lines: readonly ChangeLine[] }) {
   );
 }
 
-function CheaperPlans({ of: { items, total, premiumMax } }: { readonly of: Cheaper }) {
-  if (total === 0) return <h3>No plan here has a lower premium</h3>;
+function OtherPlans({ of: { items, cheaper } }: { readonly of: Others }) {
+  if (items.length === 0) return cheaper ? <h3>{t('No plan here has a lower premium')}</h3> : null;
   return (
     <div>
-      <h3>{toCount(total, 'plan')} with a lower premium</h3>
+      <h3>
+        {cheaper
+          ? t('{plans} with a lower premium', { plans: countPlans(cheaper.total) })
+          : t('Similar plans that you can buy')}
+      </h3>
       <ul>
         {items.map((item) => (
           <li key={item.objectId}>
             <Link to={{ plan: toPublicId(item) }}>{item.planName ?? item.objectId}</Link>{' '}
-            <Metal level={item.metalLevel} variant={item.variant} />
+            <ExplainedMetal level={item.metalLevel} variant={item.variant} />
             <br />
-            <b>{toPremium(item.netPremium)} a month</b>
-            {item.deductible !== undefined && `, ${toDollars(item.deductible)} deductible`}
+            <b>
+              {toPremium(item.netPremium)} {t('a month')}
+            </b>
+            {item.deductible !== undefined &&
+              `, ${t('{amount} deductible', { amount: toDollars(item.deductible) })}`}
           </li>
         ))}
       </ul>
-      {total > items.length && (
-        <Link to={{ ...noFilters, premiumMax: `${premiumMax}` }}>List all {total} below</Link>
+      {cheaper !== undefined && cheaper.total > items.length && (
+        <Link to={{ ...noFilters, premiumMax: `${cheaper.premiumMax}` }}>
+          {t('List all {count} below', { count: cheaper.total })}
+        </Link>
       )}
     </div>
   );
 }
 
 function PreviousIncome({ query, year }: { readonly query: URLSearchParams; readonly year: number }) {
-  const shopper = readShopper(query);
   return (
-    <details open={shopper.previousIncome !== undefined}>
-      <summary>Was your income different in {year}?</summary>
-      <form
-        class="row"
-        onSubmit={(event) => {
-          event.preventDefault();
-          const text = `${new FormData(event.currentTarget).get('previousIncome')}`;
-          changeShopper({ ...shopper, previousIncome: toIncome(text) });
-        }}
-      >
-        <label for="previousIncome">Household income in {year}</label>
-        <input
-          id="previousIncome"
-          name="previousIncome"
-          inputMode="decimal"
-          autocomplete="off"
-          pattern={incomePattern}
-          title="An amount in dollars, such as 38,000"
-          defaultValue={`${shopper.previousIncome?.toFixed(shopper.previousIncome % 1 ? 2 : 0) ?? ''}`}
-        />
-        <button type="submit">Update</button>
-      </form>
+    <details open={query.has('previousIncome')}>
+      <summary>{t('Was your income different in {year}?', { year })}</summary>
+      <IncomeForm query={query} name="previousIncome" label={t('Household income in {year}', { year })} />
     </details>
   );
 }

@@ -1,16 +1,26 @@
-/** Who shops for a plan. All but the place and the ages is private (`location.ts`). */
+/** Who shops for a plan, as the parameters of the page have it. `location.ts` lists those that are private. */
 import { careYears } from '../../plan/care-years.ts';
-import { toMoney } from '../../plan/cost-sharing.ts';
-import type { Care, CareYearName } from '../../plan/types.ts';
+import type { Care, CareYearName, QuotePerson } from '../../plan/types.ts';
 import { readAges } from '../household.ts';
 import { navigate, type Query, toHref } from '../location.ts';
 
-export interface Person {
+/** `hasNoProgram`: they say that they do not qualify for the public program that the quote has guessed. */
+const flags = [
+  'needsNoCoverage',
+  'usesTobacco',
+  'isPregnant',
+  'getsNoCredit',
+  'isTribalMember',
+  'hasNoProgram',
+] as const;
+
+export type Flag = (typeof flags)[number];
+
+export const relationships = ['self', 'spouse', 'dependent'] as const;
+
+export interface Person extends Readonly<Partial<Record<Flag, boolean>>> {
   readonly age: number;
-  readonly usesTobacco: boolean;
-  readonly isTribalMember: boolean;
-  /** Whether they say that they do not qualify for the public program that the quote has guessed. */
-  readonly hasNoProgram: boolean;
+  readonly relationship?: QuotePerson['relationship'] | undefined;
   /** A named year, or their own list. */
   readonly care: CareYearName | readonly Care[];
 }
@@ -21,13 +31,12 @@ export interface Shopper {
   /** In the year of their current plan, if it was another. */
   readonly previousIncome: number | undefined;
   readonly householdSize: number | undefined;
+  readonly hasExemption: boolean;
   /** The codes of the services whose cost sharing each plan shows. */
   readonly services: readonly string[];
 }
 
 export const defaultCare = 'medium';
-const defaultServices = ['primary-care', 'specialist', 'generic-drugs'];
-const flags = ['usesTobacco', 'isTribalMember', 'hasNoProgram'] as const;
 
 export const hasPlace = (query: URLSearchParams): boolean => query.has('county') || query.has('zipCode');
 
@@ -35,68 +44,59 @@ export const isCareYear = (name: string): name is CareYearName => Object.hasOwn(
 
 export const toNumber = (text: string | null): number | undefined => (text ? Number(text) : undefined);
 
-export const incomePattern =
-  ' *\\$? *([0-9]{1,2}(,[0-9]{3}){2}|[0-9]{1,3},[0-9]{3}|[0-9]{1,8})(\\.[0-9]{2})? *';
-
-/** Reads what matches `incomePattern`. */
-export const toIncome = (text: string): number | undefined => toNumber(text.replaceAll(/[$,\s]/g, ''));
-
 const split = (list: string): string[] => list.split(',').filter(Boolean);
 
+/** A flag or a relationship lists the positions of the people who have it: `usesTobacco=0&spouse=1`. */
 export function readShopper(query: URLSearchParams): Shopper {
-  const services = query.get('services') ?? query.get('service');
   return {
-    people: readAges(query).map((age, index) => ({
-      age,
-      usesTobacco: query.has('usesTobacco', `${index}`),
-      isTribalMember: query.has('isTribalMember', `${index}`),
-      hasNoProgram: query.has('hasNoProgram', `${index}`),
-      care: parseCare(query.getAll('care')[index] ?? defaultCare),
-    })),
+    people: readAges(query).map((age, index) => {
+      const has = (name: string) => query.has(name, `${index}`);
+      return {
+        age,
+        ...Object.fromEntries(flags.filter(has).map((flag) => [flag, true])),
+        relationship: relationships.find(has),
+        care: parseCare(query.getAll('care')[index] ?? defaultCare),
+      };
+    }),
     income: toNumber(query.get('income')),
     previousIncome: toNumber(query.get('previousIncome')),
     householdSize: toNumber(query.get('householdSize')),
-    services: services === null ? defaultServices : split(services),
+    hasExemption: query.has('hasExemption'),
+    services: split(query.get('services') ?? query.get('service') ?? ''),
   };
 }
 
 /** Shows the page for another shopper, from its first plans on. */
-export function changeShopper(
-  { people, income, previousIncome, householdSize, services }: Shopper,
-  changes: Query = {},
-): void {
-  const flagged = (flag: (typeof flags)[number]) =>
-    people.flatMap((person, at) => (person[flag] ? `${at}` : []));
+export function changeShopper(shopper: Shopper, changes: Query = {}): void {
+  const { people, income, previousIncome, householdSize } = shopper;
+  const positions = (name: string, has: (person: Person) => boolean | undefined) => [
+    name,
+    people.flatMap((person, index) => (has(person) ? `${index}` : [])),
+  ];
   navigate(
     toHref({
       ...changes,
       age: people.map(({ age }) => `${age}`),
+      ...Object.fromEntries([
+        ...flags.map((flag) => positions(flag, (person) => person[flag])),
+        ...relationships.map((name) => positions(name, ({ relationship }) => relationship === name)),
+      ]),
+      care: people.map(({ care }) => writeCare(care)),
       income: `${income ?? ''}`,
       previousIncome: income === undefined ? '' : `${previousIncome ?? ''}`,
       householdSize: `${householdSize ?? ''}`,
-      care: people.map(({ care }) => writeCare(care) || ','),
-      services: services.join() || ',',
-      ...Object.fromEntries(flags.map((flag) => [flag, flagged(flag)])),
-      page: '',
+      hasExemption: shopper.hasExemption ? 'yes' : '',
+      services: shopper.services.join(),
       service: '',
+      page: '',
     }),
   );
 }
 
-export function describeShopper({ people, income, householdSize }: Shopper, place: string | null): string {
-  const ages = people.map(({ age, usesTobacco }) => (usesTobacco ? `${age} (tobacco)` : age));
-  const parts = [
-    place,
-    `${ages.length === 1 ? 'Age' : 'Ages'} ${ages.join(', ')}`,
-    householdSize && `Household of ${householdSize}`,
-    income !== undefined && `Income ${toMoney(income)}`,
-  ];
-  return parts.filter(Boolean).join(' · ');
-}
-
 function writeCare(care: Person['care']): string {
   if (typeof care === 'string') return care;
-  return care.map(({ service, count, price, days }) => [service, count, price, days].join('_')).join();
+  // An empty value would be left out, and move the care of the others.
+  return care.map(({ service, count, price, days }) => [service, count, price, days].join('_')).join() || ',';
 }
 
 function parseCare(text: string): Person['care'] {

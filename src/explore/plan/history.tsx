@@ -40,7 +40,7 @@ export function History(given: {
     );
   };
   return (
-    <section class="card part side" id="changes" aria-labelledby="who">
+    <section class="card part side" id="changes" lang="en" aria-labelledby="who">
       <h2 id="who">Who changed what</h2>
       {failure !== '' && <p role="alert">{failure}</p>}
       <Loaded of={found}>

@@ -2,13 +2,16 @@ import { nameIssuer, toPriorYearId } from '../../plan/id.ts';
 import { findKind } from '../../plan/kind.ts';
 import { listPlans, useLoaded } from '../api.ts';
 import { maxCompared } from '../compare/compared.tsx';
+import { HowToEnroll } from '../enroll/enroll.tsx';
 import { CopyLink } from '../finder/copy-link.tsx';
 import { listOfferFigures, listPlanFigures } from '../finder/figures.ts';
-import { FictionalNote, OfferNotes } from '../finder/notes.tsx';
+import { AddIncome } from '../finder/income.tsx';
+import { FictionalNote, listOfferNotes, OfferNotes } from '../finder/notes.tsx';
 import { Figures, listTraits } from '../finder/offer-card.tsx';
 import { findOffer, isQuoted, type Offer, readShopperPlan, toRequest } from '../finder/quotes.ts';
-import { DocumentLinks, Link, Loaded, Metal, useTitle } from '../parts.tsx';
-import { toStateName } from '../search/search.ts';
+import { ExplainedMetal, PlanType } from '../glossary.tsx';
+import { t } from '../language/language.ts';
+import { DocumentLinks, Link, Loaded, toShownId, useTitle } from '../parts.tsx';
 import { readToken } from '../session.ts';
 import { readStored } from './edit-price.tsx';
 import { History } from './history.tsx';
@@ -61,55 +64,60 @@ function StoredPlan(
         const { variant, isDental } = findKind(plan);
         const about = [
           nameIssuer(plan),
-          plan.planType,
-          toStateName(plan.state),
+          plan.state,
           planYear,
-          storedId.split(':').at(-2) ?? storedId,
+          ...(offer ? listTraits(offer.item) : [toShownId(storedId)]),
         ];
         return (
           <>
-            <div class="head">
+            <div class="head plan">
               <p>
-                <Link to={{ plan: '', view: '' }}>← Back to plans</Link>
+                <Link to={{ plan: '', view: '' }}>← {t('Back to plans')}</Link>
               </p>
-              <div class="row">
-                <h1>{planName}</h1> <Metal level={plan.metalLevel} variant={variant} />
-                <span class="row push">
-                  {compared.length < maxCompared && !compared.includes(id) && (
-                    <Link to={{ plan: '', view: '', compare: [...compared, id] }} class="button">
-                      Add to comparison
-                    </Link>
-                  )}
-                  <LastYear id={id} />
-                  <CopyLink />
-                  <button type="button" class="wide" onClick={() => print()}>
-                    Print
-                  </button>
-                </span>
+              <h1 translate={false}>{planName}</h1>
+              <p>
+                <ExplainedMetal level={plan.metalLevel} variant={variant} /> <PlanType type={plan.planType} />
+                {['', ...about.filter(Boolean)].join(' · ')}
+              </p>
+              <div class="row screen">
+                {compared.length < maxCompared && !compared.includes(id) && (
+                  <Link to={{ plan: '', view: '', compare: [...compared, id] }}>
+                    {t('Add to comparison')}
+                  </Link>
+                )}
+                <LastYear id={id} />
+                <CopyLink class="link" />
+                <button type="button" class="link wide" onClick={() => print()}>
+                  {t('Print')}
+                </button>
               </div>
-              <p>{[...about, ...(offer ? listTraits(offer.item) : [])].filter(Boolean).join(' · ')}</p>
             </div>
             <FictionalNote plans={[plan]} />
             {offer === undefined && isQuoted(query) && (
               <p class="note banner">
-                We have no premium for your household in this plan. It may not be offered to you.
+                {t('We have no premium for your household in this plan. It may not be offered to you.')}
               </p>
             )}
-            {offer?.item.notes?.map(({ code, text }) => (
-              <p key={code} class="note banner">
-                {text}
-              </p>
-            ))}
+            {offer !== undefined && <AddIncome query={query} quote={offer.quote} />}
+            {offer &&
+              listOfferNotes(offer).map((text) => (
+                <p key={text} class="note banner">
+                  {text}
+                </p>
+              ))}
             <Figures
               class="card"
-              of={offer ? listOfferFigures(offer.item, isDental) : listPlanFigures(plan)}
+              of={offer ? listOfferFigures(offer.item, offer.quote, isDental) : listPlanFigures(plan)}
             />
+            {(offer ? offer.past === undefined : !isSignedIn && !isQuoted(query)) && (
+              <HowToEnroll plan={plan} />
+            )}
             <div class="two">
               <Prices plan={plan} onSaved={reload} />
               <div>
                 {Object.keys(plan.documents ?? {}).length > 0 && (
                   <section class="card part side" aria-labelledby="documents">
-                    <h2 id="documents">Documents</h2>
+                    <h2 id="documents">{t('Documents')}</h2>
                     <DocumentLinks documents={plan.documents} />
                   </section>
                 )}
@@ -134,8 +142,8 @@ function LastYear({ id }: { readonly id: string }) {
   const [last] = found.value ?? [];
   if (last === undefined) return null;
   return (
-    <Link to={{ view: 'compare', plan: [last.objectId, id] }} class="button">
-      Compare with {last.planYear}
+    <Link to={{ view: 'compare', plan: [last.objectId, id] }}>
+      {t('Compare with {year}', { year: last.planYear ?? '' })}
     </Link>
   );
 }

@@ -1,7 +1,8 @@
 import { useState } from 'preact/hooks';
 import { findOutside, isImportant, listServices, type Service } from '../../plan/benefits.ts';
-import { toPrice } from '../../plan/cost-sharing.ts';
 import type { Plan } from '../../plan/types.ts';
+import { GlossaryButton, Term, toPriceTerm } from '../glossary.tsx';
+import { say, t } from '../language/language.ts';
 import { mayHave } from '../session.ts';
 import { EditPrice } from './edit-price.tsx';
 import { listTerms } from './terms.ts';
@@ -12,16 +13,22 @@ export function Prices({ plan, onSaved }: { readonly plan: Plan; readonly onSave
   const { deductible } = plan.planCostShares;
   if (services.length === 0) return null;
   const groups = [
-    ['Most used', services.filter(isImportant)],
-    ['Other care', services.filter((service) => !isImportant(service))],
+    [t('Most used'), services.filter(isImportant)],
+    [t('Other care'), services.filter((service) => !isImportant(service))],
   ] as const;
   return (
     <section class="card part" aria-labelledby="pay">
       <div>
-        <h2 id="pay">What you pay for care</h2>
-        {deductible > 0 && (
-          <p class="soft">“After deductible” means you pay the full cost until you meet your deductible.</p>
-        )}
+        <h2 id="pay">{t('What you pay for care')}</h2>
+        <p class="soft">
+          {t('These are in-network prices.')}{' '}
+          {deductible > 0 &&
+            t('“After deductible” means you pay the full cost until you meet your deductible.')}
+        </p>
+        <p class="row screen">
+          {services.some(findOutside) && <OutsideBox />}
+          <GlossaryButton />
+        </p>
         {groups.map(
           ([name, own]) =>
             own.length > 0 && (
@@ -40,25 +47,41 @@ export function Prices({ plan, onSaved }: { readonly plan: Plan; readonly onSave
   );
 }
 
+/** While it is checked, the style sheet shows what has the class `outside`. */
+export function OutsideBox() {
+  return (
+    <label class="check">
+      <input type="checkbox" id="outside" />
+      {t('Show out-of-network prices')}
+    </label>
+  );
+}
+
 function PriceLine(given: { readonly plan: Plan; readonly service: Service; readonly onSaved: () => void }) {
   const { plan, service, onSaved } = given;
   const [isOpen, setOpen] = useState(false);
   const outside = findOutside(service);
-  const notes = [...listTerms(service), ...(outside ? [`Out of network: ${toPrice(outside)}`] : [])];
+  // Services of the older form have no shares, and a deductible of their own.
+  const isEditable = mayHave('plans:write') && plan.benefits?.some(({ objectId }) => objectId === service.id);
   const line = (
     <>
+      <span>{say.benefit(service)}</span>
       <span>
-        {service.name}
-        {notes.map((note) => (
+        <Term of={isEditable ? undefined : toPriceTerm(service)} isInList>
+          <b>{say.price(service)}</b>
+        </Term>
+        {listTerms(service).map((note) => (
           <small key={note}>{note}</small>
         ))}
+        {outside !== undefined && (
+          <small class="outside">
+            {t('Out of network')}: {say.price(outside)}
+          </small>
+        )}
       </span>
-      <b>{toPrice(service)}</b>
     </>
   );
-  // Services of the older form have no shares, and a deductible of their own.
-  const isBenefit = plan.benefits?.some(({ objectId }) => objectId === service.id);
-  if (!isBenefit || !mayHave('plans:write'))
+  if (!isEditable)
     return (
       <li>
         <p>{line}</p>

@@ -1,22 +1,26 @@
 import { toMoney } from '../../plan/cost-sharing.ts';
 import type { QuoteItem } from '../../plan/types.ts';
-import { count } from '../../plan-files/declarations.ts';
-import { type Limit, writeLimit } from '../../plan-files/sheets/cells.ts';
+import type { Limit } from '../../plan-files/sheets/cells.ts';
+import { say, t } from '../language/language.ts';
 
 type Terms = Omit<NonNullable<QuoteItem['services']>[number], 'service'>;
+
+const toVisits = (count: number): string => (count === 1 ? t('1 visit') : t('{count} visits', { count }));
+const toDays = (count: number): string => (count === 1 ? t('1 day') : t('{count} days', { count }));
 
 /** Says what else decides the cost of a service, besides its price. */
 export function listTerms(terms: Terms): string[] {
   const { limit, freeVisits, copayVisits, maxCopayDays, maxCoinsurance } = terms;
   if (!terms.covered) return [];
   const texts = [
-    freeVisits && `No charge for the first ${count(freeVisits, 'visit')}`,
-    copayVisits && `Only a copay for ${count(copayVisits, 'visit')}; then the deductible applies`,
-    maxCopayDays && `Copay for up to ${count(maxCopayDays, 'day')}`,
-    maxCoinsurance && `Coinsurance capped at ${toMoney(maxCoinsurance)}`,
+    freeVisits && t('No charge for the first {visits}', { visits: toVisits(freeVisits) }),
+    copayVisits &&
+      t('Only a copay for {visits}; then the deductible applies', { visits: toVisits(copayVisits) }),
+    maxCopayDays && t('Copay for up to {days}', { days: toDays(maxCopayDays) }),
+    maxCoinsurance && t('Coinsurance capped at {amount}', { amount: toMoney(maxCoinsurance) }),
     // A quote repeats the stored limit.
-    limit && `Limit: ${writeLimit(limit as Limit)}`,
-    terms.isExcludedFromOutOfPocketLimit && 'Does not count toward the out-of-pocket maximum',
+    limit && t('Limit: {limit}', { limit: say.limit(limit as Limit) }),
+    terms.isExcludedFromOutOfPocketLimit && t('Does not count toward the out-of-pocket maximum'),
   ];
   return texts.flatMap((text) => text || []);
 }

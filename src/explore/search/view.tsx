@@ -1,5 +1,4 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { states } from '../../plan/states.ts';
 import { listPlans, useLoaded } from '../api.ts';
 import { Compared } from '../compare/compared.tsx';
 import { DownloadButton } from '../files/download.tsx';
@@ -11,7 +10,15 @@ import { openSheet } from '../sheet.tsx';
 import { Empty } from './empty.tsx';
 import { findMeant, SearchForm, selectService } from './form.tsx';
 import { Plans } from './plans.tsx';
-import { hasService, listFilters, listSorts, readSearch, readSort, readWords } from './search.ts';
+import {
+  hasService,
+  listFilters,
+  listSorts,
+  readSearch,
+  readSort,
+  readWords,
+  toStateName,
+} from './search.ts';
 import { maxDownloadedPlans, toSearchSheets } from './workbook.ts';
 
 const limit = 20;
@@ -67,7 +74,7 @@ export function SearchView({ query }: { readonly query: URLSearchParams }) {
                 name="state"
                 title="State"
                 counts={counts.state?.slice(0, maxValues)}
-                names={states}
+                toName={toStateName}
               />
               <MoreFilters query={query} />
             </FilterSheet>

@@ -3,7 +3,8 @@ import { toPrice } from '../../plan/cost-sharing.ts';
 import { findKind } from '../../plan/kind.ts';
 import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../../plan-files/sheets/sheet.ts';
 import { listPlans, type PlanSummary } from '../api.ts';
-import { toCount, toShownId, toVariantLabel } from '../parts.tsx';
+import { toVariantLabel } from '../language/levels.ts';
+import { toCount, toShownId } from '../parts.tsx';
 import { nameService, selectServices } from './plans.tsx';
 import { listFilters, listSorts, readSearch, readSort, readWords } from './search.ts';
 

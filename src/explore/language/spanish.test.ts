@@ -1,0 +1,66 @@
+import { expect, test } from 'bun:test';
+import { ask, makePlan } from '../../plan/market.fixture.ts';
+import { findNamedServices } from '../../plan/service-words.ts';
+import { spanish } from './spanish.ts';
+import { texts } from './spanish-texts.ts';
+
+test('each translation has the values of its text', () => {
+  const listValues = (text: string) => text.match(/\{\w+\}/g)?.sort();
+  for (const [english, translated] of Object.entries(texts))
+    expect([english, listValues(translated)]).toEqual([english, listValues(english)]);
+});
+
+test('each translation is in use', async () => {
+  const cwd = new URL('../..', import.meta.url).pathname;
+  const paths = [...new Bun.Glob('{explore,plan}/**/*.{ts,tsx}').scanSync({ cwd })];
+  const sources = paths
+    .filter((path) => !/spanish|\.test\./.test(path))
+    .map((path) => Bun.file(cwd + path).text());
+  const source = (await Promise.all(sources)).join();
+  expect(Object.keys(texts).filter((text) => !source.includes(`'${text}'`))).toEqual([]);
+});
+
+test.each([
+  { income: 87_000, people: [62, 62] },
+  { income: 86_000, people: [62, 62] },
+  { income: 45_000, people: [40, { age: 40, isCreditEligible: false }] },
+  { income: 9_000 },
+])('notes and steps have the same amounts in both languages for %j', (request) => {
+  const { assumptions, subsidy } = ask([makePlan('a', 500), makePlan('b', 520)], request);
+  const pairs = [
+    [subsidy.detail, spanish.subsidy(subsidy)],
+    ...assumptions.map((note) => [note.text, spanish.assumption(note)]),
+    ...subsidy.steps.map((step) => [step.text, spanish.step(step).text]),
+  ];
+  const listNumbers = (text: string) => text.match(/\$?\d+(?:[,.]\d+)*%?/g);
+  for (const [english, translated] of pairs) {
+    expect(translated).not.toBe(english);
+    expect([english, listNumbers(translated)]).toEqual([english, listNumbers(english)]);
+  }
+});
+
+test.each([
+  [{ copay: 250, per: 'day', deductibleApplies: 'first' }, '$250 de copago por día después del deducible'],
+  [
+    { copay: 5, coinsurance: 0.2, deductibleApplies: 'also' },
+    '$5 de copago y 20% de coseguro, y luego el deducible',
+  ],
+  [{ copay: 0 }, 'Sin cargo'],
+  [{ coinsurance: 1, tier: 'out-of-network' }, 'No cubierto (usted paga el 100%)'],
+  [{}, 'No se indica el precio'],
+  [{ text: 'No charge and a copay' }, '“No charge and a copay”'],
+])('says the price %j', (price, text) => {
+  expect(spanish.price(price)).toBe(text);
+});
+
+test.each([
+  [35, 'visit', 'year', '35 consultas por año'],
+  [1, 'item', '3 years', '1 artículo cada 3 años'],
+  [2000, 'dollar', 'lifetime', '$2,000 de por vida'],
+])('says the limit of %d %s per %s', (quantity, unit, period, text) => {
+  expect(spanish.limit({ quantity, unit, period })).toBe(text);
+});
+
+test.each(['diabetes', 'insulina', 'terapia', 'psicologo'])('"%s" finds a service', (text) => {
+  expect(findNamedServices(text, spanish.services)).not.toEqual([]);
+});

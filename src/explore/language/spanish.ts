@@ -1,0 +1,28 @@
+/** All that the page says in Spanish. A model made this translation, and no translator has reviewed it. */
+import type { Quote } from '../../plan/types.ts';
+import { assumption, place, planNote, renewal, renewalNote, step, subsidy } from './spanish-notes.ts';
+import { benefit, limit, price, services } from './spanish-services.ts';
+import { texts } from './spanish-texts.ts';
+
+export const spanish = {
+  language: 'es' as 'en' | 'es',
+  text: (text: keyof typeof texts): string => texts[text],
+  price,
+  limit,
+  place: (name: string): string => place(name),
+  services,
+  benefit,
+  /** The API's reason is for whoever is asked to help. */
+  failure: (reason: string): string => `No pudimos completar la solicitud. Inténtelo de nuevo. (${reason})`,
+  assumption,
+  planNote,
+  renewalNote,
+  step,
+  subsidy,
+  renewal,
+  disclaimer: (_: Quote): string =>
+    'Esto es una estimación, no una oferta de cobertura ni una determinación de elegibilidad. El Mercado decide su crédito fiscal, y la aseguradora, su prima y sus beneficios. Revise el Resumen de Beneficios y Cobertura antes de inscribirse.',
+};
+
+/** What a language must be able to say. */
+export type Words = typeof spanish;

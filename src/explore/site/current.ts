@@ -1,0 +1,6 @@
+import type { SiteConfig } from './site.ts';
+
+/** The site that this page is part of. */
+export const site: SiteConfig = JSON.parse(document.body.dataset['site'] ?? '{}');
+
+export const siteName = site.name ?? 'Planbase';
