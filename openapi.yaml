@@ -1202,6 +1202,16 @@ paths:
           in: query
           description: Only this county of the state.
           schema: { $ref: '#/components/schemas/County' }
+        - name: whatIfIssuer
+          in: query
+          description: The insurer whose rates `whatIfPercent` changes, as `issuer` names it in the answer.
+          schema: { $ref: '#/components/schemas/Words' }
+        - name: whatIfPercent
+          in: query
+          description: >-
+            Changes each of that insurer's rates for `planYear` by this percentage before plans are ranked and benchmarks are
+            chosen. Nothing is saved.
+          schema: { type: number, format: double, minimum: -99, maximum: 200 }
         - name: org
           in: query
           description: The organization, if it is not that of the token.
@@ -3212,37 +3222,38 @@ components:
         hasChildDental: { type: boolean, description: 'Whether the plan covers checkups, basic dental care, and major dental care for children.' }
         hasAdultDental: { type: boolean, description: The same for adults. }
         documents: { $ref: '#/components/schemas/Documents' }
-        services:
-          type: array
-          description: >-
-            In-network cost sharing for the requested `services`, with the properties of a `Benefit`. If `covered` is
-            absent, the plan does not list the service.
-          items:
+        services: { $ref: '#/components/schemas/QuotedServices' }
+        notes: { type: array, items: { $ref: '#/components/schemas/Note' }, description: What the shopper should know about these figures. }
+    QuotedServices:
+      type: array
+      description: >-
+        In-network cost sharing for the requested `services`, with the properties of a `Benefit`. If `covered` is
+        absent, the plan does not list the service.
+      items:
+        type: object
+        additionalProperties: false
+        required: [service]
+        properties:
+          service: { type: string }
+          covered: { type: boolean }
+          copay: { $ref: '#/components/schemas/Dollars' }
+          coinsurance: { type: number, format: double }
+          per: { $ref: '#/components/schemas/Per' }
+          deductibleApplies: { $ref: '#/components/schemas/DeductibleApplies' }
+          text: { type: string, description: 'The source''s wording, if it states no amount.' }
+          limit:
             type: object
             additionalProperties: false
-            required: [service]
+            required: [quantity, unit, period]
             properties:
-              service: { type: string }
-              covered: { type: boolean }
-              copay: { $ref: '#/components/schemas/Dollars' }
-              coinsurance: { type: number, format: double }
-              per: { $ref: '#/components/schemas/Per' }
-              deductibleApplies: { $ref: '#/components/schemas/DeductibleApplies' }
-              text: { type: string, description: 'The source''s wording, if it states no amount.' }
-              limit:
-                type: object
-                additionalProperties: false
-                required: [quantity, unit, period]
-                properties:
-                  quantity: { type: number, format: double }
-                  unit: { type: string }
-                  period: { type: string }
-              freeVisits: { type: integer, format: int32 }
-              copayVisits: { type: integer, format: int32 }
-              maxCopayDays: { type: integer, format: int32 }
-              maxCoinsurance: { $ref: '#/components/schemas/Dollars' }
-              isExcludedFromOutOfPocketLimit: { type: boolean }
-        notes: { type: array, items: { $ref: '#/components/schemas/Note' }, description: What the shopper should know about these figures. }
+              quantity: { type: number, format: double }
+              unit: { type: string }
+              period: { type: string }
+          freeVisits: { type: integer, format: int32 }
+          copayVisits: { type: integer, format: int32 }
+          maxCopayDays: { type: integer, format: int32 }
+          maxCoinsurance: { $ref: '#/components/schemas/Dollars' }
+          isExcludedFromOutOfPocketLimit: { type: boolean }
     GroupQuoteRequest:
       type: object
       additionalProperties: false
@@ -3266,6 +3277,7 @@ components:
         filter: { $ref: '#/components/schemas/QuoteFilter', description: 'Small group: narrows the list. `deductibleMax` is for one person, and `netPremiumMax` for the whole group.' }
         offset: { type: integer, minimum: 0, maximum: 100000, description: How many items to skip. }
         limit: { type: integer, minimum: 0, maximum: 1000, description: The most items to return. Defaults to 20. }
+        services: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/ServiceCode' }, description: 'Small group: services whose cost sharing each item should show.' }
         include: { type: array, maxItems: 1, items: { type: string, enum: [shares] }, description: 'Adds `shares` to the first items, up to 25,000 shares in all.' }
         allowance: { $ref: '#/components/schemas/MonthlyPrice', description: 'ICHRA: the monthly allowance for employee-only coverage.' }
     Contribution:
@@ -3372,6 +3384,7 @@ components:
         familyOutOfPocketLimit: { $ref: '#/components/schemas/Dollars' }
         isHsaEligible: { type: boolean }
         documents: { $ref: '#/components/schemas/Documents' }
+        services: { $ref: '#/components/schemas/QuotedServices' }
         shares:
           type: array
           description: Each family's premium, and who pays it.

@@ -252,3 +252,19 @@ test("a county's premiums and benchmark are those of a quote", () => {
     { seed: 59, numRuns: 50 },
   );
 });
+
+test('a changed rate gives the positions that a market with that rate has', () => {
+  const market = (price, tiers) => [
+    plan('A', 400, { issuer: 'One' }),
+    plan('B', 410, { issuer: 'One' }),
+    plan('C', price, { issuer: 'Two' }),
+    plan('D', [rates(0, { prices: {}, familyPrices: { adult: tiers } })], { issuer: 'Two' }),
+    plan('E', [rates(500, { unknownAges: [40] })], { issuer: 'Two', metalLevel: 'Gold' }),
+  ];
+  const lastYear = [former('C', 400, { issuer: 'Two' })];
+  const changed = compare(market(433.33, 500), { lastYear, whatIf: { issuer: 'two', percent: -7.5 } });
+  const filed = compare(market(400.83, 462.5), { lastYear });
+  expect([changed.of, changed.ratingAreas]).toEqual([filed.of, filed.ratingAreas]);
+  expect(changed.ratingAreas[0].benchmarks).toMatchObject([{ premium: 400.83 }]);
+  expect(changed.codes).toEqual(['what-if', ...filed.codes]);
+});

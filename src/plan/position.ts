@@ -10,20 +10,23 @@ import type { PlanCard } from './rate-card.ts';
 import { listLocalities, type StateMarket } from './state-market.ts';
 import { listCounties } from './stated-rates.ts';
 import type { MarketPositions, Position } from './types.ts';
+import { changeRates, noteWhatIf, type WhatIf } from './what-if.ts';
 
 export interface PositionRequest extends PositionChoice {
   readonly state: string;
   /** Whether a county is to be compared. A plan may have rates for those of other states, too. */
   readonly isWanted: (county: string) => boolean;
+  readonly whatIf?: WhatIf | undefined;
 }
 
 /** Yields after each small step. Returns undefined if the market has more than `maxPrices` or `maxPositions`. */
 export function* findPositions(
   request: PositionRequest,
-  current: StateMarket,
+  stored: StateMarket,
   previous: StateMarket,
   crosswalk: Crosswalk,
 ): Generator<void, MarketPositions | undefined> {
+  const current = request.whatIf === undefined ? stored : yield* changeRates(stored, request.whatIf);
   const localities = yield* listLocalities(current, previous, crosswalk, request.isWanted);
   const areas = localities && (yield* priceAreas(request, localities, crosswalk));
   if (localities === undefined || areas === undefined) return undefined;
@@ -49,7 +52,10 @@ export function* findPositions(
     quarter,
     age,
     ratingAreas: areas.map(toRatingArea),
-    assumptions: listAssumptions(request, { areas, localities, unrated, crosswalk }),
+    assumptions: [
+      ...noteWhatIf(request.whatIf),
+      ...listAssumptions(request, { areas, localities, unrated, crosswalk }),
+    ],
     items: [...byPlan]
       .sort(([a], [b]) => (a.objectId < b.objectId ? -1 : 1))
       .map(([{ objectId, planName, issuer, metalLevel, planType, kind }, positions]) => ({

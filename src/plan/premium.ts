@@ -1,6 +1,6 @@
 /** A plan's monthly premium for a household, before any tax credit. Amounts are in cents. */
 import { adultAge, type FamilyTier, type Household } from './household.ts';
-import { toCents } from './money.ts';
+import { fromCents, takeShare, toCents } from './money.ts';
 import type { Premium } from './types.ts';
 
 /** The ages at which a rate can change: everyone up to 14 pays the same, and so does everyone 64 or older. */
@@ -70,6 +70,19 @@ function packRates(rates: readonly Rate[]): Int32Array | undefined {
 function packRate(rate: Rate): number {
   if (typeof rate === 'number') return toCents(rate);
   return rate === 'none' ? noRate : unknownRate;
+}
+
+/** Multiplies each rate and rounds it to the cent, as an insurer would file it. Missing rates stay missing. */
+export function scaleRates(rates: Rates, factor: number): Rates {
+  const scale = (cents: number) => (cents < 0 ? cents : takeShare(cents, factor));
+  const tiers = rates.byTier && Object.entries(rates.byTier);
+  return {
+    ...rates,
+    byAge: rates.byAge?.map(scale),
+    tobaccoByAge: rates.tobaccoByAge?.map(scale),
+    byTier:
+      tiers && Object.fromEntries(tiers.map(([tier, price]) => [tier, fromCents(scale(toCents(price)))])),
+  };
 }
 
 /** Where and when coverage is bought. */

@@ -65,10 +65,13 @@ export function toItem(
     hasChildDental: plan.hasChildDental,
     hasAdultDental: plan.hasAdultDental,
     documents: plan.documents,
-    services: services?.map((service) => ({ service, ...plan.benefits[service] })),
+    services: listServiceTerms(plan, services),
     notes: listNotes(offer, 'unknownService' in cost ? cost.unknownService : undefined),
   };
 }
+
+export const listServiceTerms = ({ benefits }: Offer['plan'], services: readonly string[] | undefined) =>
+  services?.map((service) => ({ service, ...benefits[service] }));
 
 const toParts = ({ deductible, copay, coinsurance, notCovered }: CareCost) => ({
   deductible: fromCents(deductible),

@@ -163,3 +163,12 @@ test('without small-group plans, it says what the federal files lack', () => {
     );
   expect([makePlan('individual', 400), makeGroupPlan('group', 400)].map(isNoted)).toEqual([true, false]);
 });
+
+test('shows the cost sharing of the services that are asked for', () => {
+  const plan = makeGroupPlan('A', byAge, { benefits: [{ code: 'specialist', covered: true, copay: 60 }] });
+  const { items } = quoteGroup([plan], { employees: [toRow(40)], services: ['specialist', 'acupuncture'] });
+  expect(items[0].services).toEqual([
+    { service: 'specialist', covered: true, copay: 60 },
+    { service: 'acupuncture' },
+  ]);
+});

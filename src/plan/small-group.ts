@@ -10,6 +10,7 @@ import type { Market } from './market.ts';
 import { fromCents } from './money.ts';
 import { findOffers, type LeftOut, type Offer } from './offers.ts';
 import { noteCounty, noteSmallGroupPlans, type QuotedCounty } from './place-notes.ts';
+import { listServiceTerms } from './quote-item.ts';
 import { filterOffers, sortOffers, toConditions } from './quote-list.ts';
 import type { PlanCard } from './rate-card.ts';
 import type { GroupQuote, GroupQuoteItem, GroupQuoteRequest, Note, QuotePerson } from './types.ts';
@@ -72,6 +73,7 @@ export function* quoteSmallGroup(
     items: page.map(({ plan, premium }) => ({
       ...describePlan(plan),
       ...split(premium, sums.get(plan)?.employerCost ?? 0),
+      services: listServiceTerms(plan, request.services),
       shares: shares.get(plan),
     })),
     total: matching.length,

@@ -5,6 +5,7 @@ import { toMetal } from '../plan/kind.ts';
 import { findPositions } from '../plan/position.ts';
 import type { StateMarket } from '../plan/state-market.ts';
 import type { MarketPositions } from '../plan/types.ts';
+import { isChanged } from '../plan/what-if.ts';
 import type { operations } from '../routes/generated/types.ts';
 import type { Markets } from './markets.ts';
 
@@ -29,6 +30,10 @@ export async function rankPlans(markets: Markets, request: PositionsRequest): Pr
     throw malformed('Small-group rates change each quarter. Add quarter, from 1 to 4.');
   if (market === 'individual' && quarter !== undefined)
     throw malformed('Individual rates hold for the whole year. Remove quarter, or add market=small-group.');
+  const { whatIfIssuer: issuer, whatIfPercent: percent } = request;
+  const whatIf = issuer === undefined || percent === undefined ? undefined : { issuer, percent };
+  if (whatIf === undefined && (issuer ?? percent) !== undefined)
+    throw malformed('Send whatIfIssuer and whatIfPercent together.');
 
   const readYear = async (year: number): Promise<StateMarket> => {
     const toMarket = await markets.declaration(state, year);
@@ -40,12 +45,14 @@ export async function rankPlans(markets: Markets, request: PositionsRequest): Pr
     };
   };
   const current = await readYear(planYear);
+  if (whatIf !== undefined && !current.plans.some((plan) => isChanged(plan, whatIf)))
+    throw malformed(`No ${planYear} health plan in ${state} is from the insurer in whatIfIssuer.`);
   const previous = await readYear(planYear - 1);
   const crosswalk = await markets.crosswalk(state, planYear);
 
   const metal = metalLevel === undefined ? undefined : toMetal(metalLevel);
   const isWanted = (each: string) => each.startsWith(county ?? fips);
-  const choice = { state, market, quarter, age, exchange, metal, isWanted };
+  const choice = { state, market, quarter, age, exchange, metal, isWanted, whatIf };
   const positions = await markets.inTurns(findPositions(choice, current, previous, crosswalk));
   if (positions === undefined)
     throw malformed('This market has too many plans and places to compare at once. Choose one county.');

@@ -19,7 +19,7 @@ const makePlan = (id: string, price: number, { planYear = 2027, variant = '01', 
   premiums: toPremiums(price),
   ...more,
 });
-const [a, b] = [makePlan('A', 500), makePlan('B', 520)];
+const [a, b] = [makePlan('A', 500), makePlan('B', 520, { issuer: 'Heron' })];
 await createPlans(
   [
     a,
@@ -40,6 +40,21 @@ async function readRanks(query = '', more = {}) {
   const { items } = await (await get(query, more)).json();
   return items.map(({ planName, positions }) => `${planName} ${positions[0]?.rank}`);
 }
+
+test('ranks as if an insurer had other rates, and saves nothing', async () => {
+  expect(await readRanks('whatIfIssuer=Heron&whatIfPercent=-4.5')).toEqual([
+    'A 2',
+    'B 1',
+    'Unrated undefined',
+  ]);
+  expect(await readRanks()).toEqual(['A 1', 'B 2', 'Unrated undefined']);
+  for (const query of [
+    'whatIfIssuer=Heron',
+    'whatIfIssuer=Nobody&whatIfPercent=1',
+    'whatIfIssuer=Heron&whatIfPercent=-100',
+  ])
+    expect((await get(query)).status).toBe(400);
+});
 
 test("ranks a state's plans, with the declared benchmark and crosswalk", async () => {
   expect(await readRanks()).toEqual(['A 1', 'B 2', 'Unrated undefined']);

@@ -188,6 +188,7 @@ const positions = merge(
       { market: 'small-group', quarter: 1 },
       { quarter: 2 },
       { age: 'old' },
+      { whatIfIssuer: 'Tin Windmill (fictional)', whatIfPercent: -7.5 },
     ),
   ),
 );

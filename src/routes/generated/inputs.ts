@@ -219,6 +219,8 @@ export const listPositionsInput = {
     { in: 'query', name: 'exchange', required: false, scalar: 'string', list: false, fallback: 'on', check: checks.checkListPositionsQueryExchange },
     { in: 'query', name: 'metalLevel', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkWords },
     { in: 'query', name: 'county', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkCounty },
+    { in: 'query', name: 'whatIfIssuer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkWords },
+    { in: 'query', name: 'whatIfPercent', required: false, scalar: 'number', list: false, fallback: undefined, check: checks.checkListPositionsQueryWhatIfPercent },
     { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
     { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
   ],

@@ -1828,35 +1828,36 @@ export interface components {
             /** @description The same for adults. */
             hasAdultDental: boolean;
             documents?: components["schemas"]["Documents"];
-            /** @description In-network cost sharing for the requested `services`, with the properties of a `Benefit`. If `covered` is absent, the plan does not list the service. */
-            services?: {
-                service: string;
-                covered?: boolean;
-                copay?: components["schemas"]["Dollars"];
-                /** Format: double */
-                coinsurance?: number;
-                per?: components["schemas"]["Per"];
-                deductibleApplies?: components["schemas"]["DeductibleApplies"];
-                /** @description The source's wording, if it states no amount. */
-                text?: string;
-                limit?: {
-                    /** Format: double */
-                    quantity: number;
-                    unit: string;
-                    period: string;
-                };
-                /** Format: int32 */
-                freeVisits?: number;
-                /** Format: int32 */
-                copayVisits?: number;
-                /** Format: int32 */
-                maxCopayDays?: number;
-                maxCoinsurance?: components["schemas"]["Dollars"];
-                isExcludedFromOutOfPocketLimit?: boolean;
-            }[];
+            services?: components["schemas"]["QuotedServices"];
             /** @description What the shopper should know about these figures. */
             notes?: components["schemas"]["Note"][];
         };
+        /** @description In-network cost sharing for the requested `services`, with the properties of a `Benefit`. If `covered` is absent, the plan does not list the service. */
+        QuotedServices: {
+            service: string;
+            covered?: boolean;
+            copay?: components["schemas"]["Dollars"];
+            /** Format: double */
+            coinsurance?: number;
+            per?: components["schemas"]["Per"];
+            deductibleApplies?: components["schemas"]["DeductibleApplies"];
+            /** @description The source's wording, if it states no amount. */
+            text?: string;
+            limit?: {
+                /** Format: double */
+                quantity: number;
+                unit: string;
+                period: string;
+            };
+            /** Format: int32 */
+            freeVisits?: number;
+            /** Format: int32 */
+            copayVisits?: number;
+            /** Format: int32 */
+            maxCopayDays?: number;
+            maxCoinsurance?: components["schemas"]["Dollars"];
+            isExcludedFromOutOfPocketLimit?: boolean;
+        }[];
         GroupQuoteRequest: {
             /** @enum {string} */
             kind: "small-group" | "ichra";
@@ -1889,6 +1890,8 @@ export interface components {
             offset?: number;
             /** @description The most items to return. Defaults to 20. */
             limit?: number;
+            /** @description Small group: services whose cost sharing each item should show. */
+            services?: components["schemas"]["ServiceCode"][];
             /** @description Adds `shares` to the first items, up to 25,000 shares in all. */
             include?: "shares"[];
             /** @description ICHRA: the monthly allowance for employee-only coverage. */
@@ -2015,6 +2018,7 @@ export interface components {
             familyOutOfPocketLimit?: components["schemas"]["Dollars"];
             isHsaEligible?: boolean;
             documents?: components["schemas"]["Documents"];
+            services?: components["schemas"]["QuotedServices"];
             /** @description Each family's premium, and who pays it. */
             shares?: {
                 /**
@@ -4995,6 +4999,10 @@ export interface operations {
                 metalLevel?: components["schemas"]["Words"];
                 /** @description Only this county of the state. */
                 county?: components["schemas"]["County"];
+                /** @description The insurer whose rates `whatIfPercent` changes, as `issuer` names it in the answer. */
+                whatIfIssuer?: components["schemas"]["Words"];
+                /** @description Changes each of that insurer's rates for `planYear` by this percentage before plans are ranked and benchmarks are chosen. Nothing is saved. */
+                whatIfPercent?: number;
                 /** @description The organization, if it is not that of the token. */
                 org?: components["schemas"]["Org"];
             };

@@ -57,6 +57,7 @@ export declare const checkListPositionsQueryAge: Check;
 export declare const checkListPositionsQueryExchange: Check;
 export declare const checkListPositionsQueryMarket: Check;
 export declare const checkListPositionsQueryQuarter: Check;
+export declare const checkListPositionsQueryWhatIfPercent: Check;
 export declare const checkLocation: Check;
 export declare const checkMarketDeclaration: Check;
 export declare const checkMarketPositions: Check;

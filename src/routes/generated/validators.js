@@ -402,8 +402,8 @@ function withArticle(type) {
 function counted(limit, unit) {
   return `${limit} ${unit}${limit === 1 ? "" : "s"}`;
 }
-var checkAge = validate1034;
-function validate1034(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAge = validate1042;
+function validate1042(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -426,11 +426,11 @@ function validate1034(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1034.errors = vErrors;
+  validate1042.errors = vErrors;
   return errors === 0;
 }
-var checkAmount = validate1071;
-function validate1071(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAmount = validate1080;
+function validate1080(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -452,11 +452,11 @@ function validate1071(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1071.errors = vErrors;
+  validate1080.errors = vErrors;
   return errors === 0;
 }
-var checkCacheControl = validate1035;
-function validate1035(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCacheControl = validate1043;
+function validate1043(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -477,16 +477,16 @@ function validate1035(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1035.errors = vErrors;
+  validate1043.errors = vErrors;
   return errors === 0;
 }
-var checkCacheStatus = validate1036;
-var pattern272 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
-function validate1036(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCacheStatus = validate1044;
+var pattern273 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
+function validate1044(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern272.test(data)) {
+    if (!pattern273.test(data)) {
       const err0 = { instancePath, schemaPath: "#/pattern", keyword: "pattern", params: { pattern: "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" }, message: 'must match pattern "' + "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" + '"' };
       if (vErrors === null) {
         vErrors = [err0];
@@ -504,12 +504,12 @@ function validate1036(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1036.errors = vErrors;
+  validate1044.errors = vErrors;
   return errors === 0;
 }
-var checkChanges = validate1072;
+var checkChanges = validate1081;
 var func3 = Object.prototype.hasOwnProperty;
-var schema627 = { type: "object", additionalProperties: false, required: ["position", "revision", "operation", "objectId", "at", "plan"], properties: { position: { $ref: "#/$defs/Position" }, revision: { $ref: "#/$defs/RevisionNumber" }, operation: { type: "string", enum: ["create", "replace", "patch", "delete", "touch"] }, objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, actor: { type: "string" }, statedByClient: { $ref: "#/$defs/StatedByClient" }, at: { type: "string", format: "date-time" }, etag: { $ref: "#/$defs/EntityTag" }, plan: { anyOf: [{ $ref: "#/$defs/Plan" }, { type: "null" }] } } };
+var schema631 = { type: "object", additionalProperties: false, required: ["position", "revision", "operation", "objectId", "at", "plan"], properties: { position: { $ref: "#/$defs/Position" }, revision: { $ref: "#/$defs/RevisionNumber" }, operation: { type: "string", enum: ["create", "replace", "patch", "delete", "touch"] }, objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, actor: { type: "string" }, statedByClient: { $ref: "#/$defs/StatedByClient" }, at: { type: "string", format: "date-time" }, etag: { $ref: "#/$defs/EntityTag" }, plan: { anyOf: [{ $ref: "#/$defs/Plan" }, { type: "null" }] } } };
 var func0 = require_ucs2length().default;
 var func91 = chooseBranch;
 var pattern1 = new RegExp("^[A-Za-z0-9._~-]{1,2048}$", "u");
@@ -4702,7 +4702,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
   validate77.errors = vErrors;
   return errors === 0;
 }
-function validate301(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate309(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4761,7 +4761,7 @@ function validate301(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema627.properties, key0)) {
+      if (!func3.call(schema631.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["position", "revision", "operation", "objectId", "_org", "actor", "statedByClient", "at", "etag", "plan"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -4837,7 +4837,7 @@ function validate301(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data2 === "create" || data2 === "replace" || data2 === "patch" || data2 === "delete" || data2 === "touch")) {
-        const err13 = { instancePath: instancePath + "/operation", schemaPath: "#/properties/operation/enum", keyword: "enum", params: { allowedValues: schema627.properties.operation.enum }, message: "must be equal to one of the allowed values" };
+        const err13 = { instancePath: instancePath + "/operation", schemaPath: "#/properties/operation/enum", keyword: "enum", params: { allowedValues: schema631.properties.operation.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -5095,10 +5095,10 @@ function validate301(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate301.errors = vErrors;
+  validate309.errors = vErrors;
   return errors === 0;
 }
-function validate1073(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1082(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -5152,8 +5152,8 @@ function validate1073(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate301(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate301.errors : append(vErrors, validate301.errors);
+            if (!validate309(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate309.errors : append(vErrors, validate309.errors);
               errors = vErrors.length;
             }
           }
@@ -5199,21 +5199,21 @@ function validate1073(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1073.errors = vErrors;
+  validate1082.errors = vErrors;
   return errors === 0;
 }
-function validate1072(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1081(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1073(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1073.errors : append(vErrors, validate1073.errors);
+  if (!validate1082(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1082.errors : append(vErrors, validate1082.errors);
     errors = vErrors.length;
   }
-  validate1072.errors = vErrors;
+  validate1081.errors = vErrors;
   return errors === 0;
 }
-var checkChangesLimit = validate1037;
-function validate1037(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkChangesLimit = validate1045;
+function validate1045(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -5245,11 +5245,11 @@ function validate1037(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1037.errors = vErrors;
+  validate1045.errors = vErrors;
   return errors === 0;
 }
-var checkCounty = validate1076;
-function validate1076(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCounty = validate1085;
+function validate1085(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5289,11 +5289,11 @@ function validate1076(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1076.errors = vErrors;
+  validate1085.errors = vErrors;
   return errors === 0;
 }
-var checkCreatePlanQueryIsDryRun = validate1038;
-function validate1038(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCreatePlanQueryIsDryRun = validate1046;
+function validate1046(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
@@ -5305,11 +5305,11 @@ function validate1038(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1038.errors = vErrors;
+  validate1046.errors = vErrors;
   return errors === 0;
 }
-var checkCreateQuote200CacheControl = validate1039;
-function validate1039(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCreateQuote200CacheControl = validate1047;
+function validate1047(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -5330,11 +5330,11 @@ function validate1039(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1039.errors = vErrors;
+  validate1047.errors = vErrors;
   return errors === 0;
 }
-var checkDay = validate1077;
-function validate1077(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDay = validate1086;
+function validate1086(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5356,15 +5356,15 @@ function validate1077(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1077.errors = vErrors;
+  validate1086.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetter = validate1078;
-var schema608 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, message: { $ref: "#/$defs/DeadMessage" } } };
-var schema592 = { type: "string", enum: ["search", "history"] };
-var schema613 = { type: "object", additionalProperties: false, required: ["headers", "encoding", "content"], properties: { messageId: { type: "string" }, contentType: { type: "string" }, headers: { type: "object", additionalProperties: true }, encoding: { type: "string", enum: ["utf-8", "base64"] }, content: { type: "string" } } };
+var checkDeadLetter = validate1087;
+var schema612 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, message: { $ref: "#/$defs/DeadMessage" } } };
+var schema596 = { type: "string", enum: ["search", "history"] };
+var schema617 = { type: "object", additionalProperties: false, required: ["headers", "encoding", "content"], properties: { messageId: { type: "string" }, contentType: { type: "string" }, headers: { type: "object", additionalProperties: true }, encoding: { type: "string", enum: ["utf-8", "base64"] }, content: { type: "string" } } };
 var pattern100 = new RegExp("^[0-9a-f]{32}$", "u");
-function validate1079(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1088(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -5450,7 +5450,7 @@ function validate1079(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema608.properties, key0)) {
+      if (!func3.call(schema612.properties, key0)) {
         const err9 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision", "message"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err9];
@@ -5494,7 +5494,7 @@ function validate1079(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err13 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema592.enum }, message: "must be equal to one of the allowed values" };
+        const err13 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema596.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -5615,7 +5615,7 @@ function validate1079(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err24 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema608.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err24 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema612.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err24];
         } else {
@@ -5783,7 +5783,7 @@ function validate1079(data, { instancePath = "", parentData, parentDataProperty,
             errors++;
           }
           if (!(data14 === "utf-8" || data14 === "base64")) {
-            const err40 = { instancePath: instancePath + "/message/encoding", schemaPath: "#/$defs/DeadMessage/properties/encoding/enum", keyword: "enum", params: { allowedValues: schema613.properties.encoding.enum }, message: "must be equal to one of the allowed values" };
+            const err40 = { instancePath: instancePath + "/message/encoding", schemaPath: "#/$defs/DeadMessage/properties/encoding/enum", keyword: "enum", params: { allowedValues: schema617.properties.encoding.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err40];
             } else {
@@ -5822,21 +5822,21 @@ function validate1079(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1079.errors = vErrors;
+  validate1088.errors = vErrors;
   return errors === 0;
 }
-function validate1078(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1087(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1079(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1079.errors : append(vErrors, validate1079.errors);
+  if (!validate1088(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1088.errors : append(vErrors, validate1088.errors);
     errors = vErrors.length;
   }
-  validate1078.errors = vErrors;
+  validate1087.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterId = validate1081;
-function validate1081(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterId = validate1090;
+function validate1090(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5858,12 +5858,12 @@ function validate1081(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1081.errors = vErrors;
+  validate1090.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterPage = validate1082;
-var schema595 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" } } };
-function validate280(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterPage = validate1091;
+var schema599 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" } } };
+function validate288(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -5940,7 +5940,7 @@ function validate280(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema595.properties, key0)) {
+      if (!func3.call(schema599.properties, key0)) {
         const err8 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err8];
@@ -5984,7 +5984,7 @@ function validate280(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema592.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema596.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -6105,7 +6105,7 @@ function validate280(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema595.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema599.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err23];
         } else {
@@ -6195,10 +6195,10 @@ function validate280(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate280.errors = vErrors;
+  validate288.errors = vErrors;
   return errors === 0;
 }
-function validate1083(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1092(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6252,8 +6252,8 @@ function validate1083(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate280(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate280.errors : append(vErrors, validate280.errors);
+            if (!validate288(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate288.errors : append(vErrors, validate288.errors);
               errors = vErrors.length;
             }
           }
@@ -6310,21 +6310,21 @@ function validate1083(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1083.errors = vErrors;
+  validate1092.errors = vErrors;
   return errors === 0;
 }
-function validate1082(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1091(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1083(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1083.errors : append(vErrors, validate1083.errors);
+  if (!validate1092(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1092.errors : append(vErrors, validate1092.errors);
     errors = vErrors.length;
   }
-  validate1082.errors = vErrors;
+  validate1091.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterSummary = validate1086;
-function validate1087(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterSummary = validate1095;
+function validate1096(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6401,7 +6401,7 @@ function validate1087(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema595.properties, key0)) {
+      if (!func3.call(schema599.properties, key0)) {
         const err8 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err8];
@@ -6445,7 +6445,7 @@ function validate1087(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema592.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema596.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -6566,7 +6566,7 @@ function validate1087(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema595.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema599.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err23];
         } else {
@@ -6656,21 +6656,21 @@ function validate1087(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1087.errors = vErrors;
+  validate1096.errors = vErrors;
   return errors === 0;
 }
-function validate1086(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1095(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1087(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1087.errors : append(vErrors, validate1087.errors);
+  if (!validate1096(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1096.errors : append(vErrors, validate1096.errors);
     errors = vErrors.length;
   }
-  validate1086.errors = vErrors;
+  validate1095.errors = vErrors;
   return errors === 0;
 }
-var checkDifference = validate1089;
-function validate255(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDifference = validate1098;
+function validate263(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6784,10 +6784,10 @@ function validate255(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate255.errors = vErrors;
+  validate263.errors = vErrors;
   return errors === 0;
 }
-function validate1090(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1099(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6839,14 +6839,14 @@ function validate1090(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.from !== undefined && func3.call(data, "from")) {
-      if (!validate255(data.from, { instancePath: instancePath + "/from", parentData: data, parentDataProperty: "from", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate255.errors : append(vErrors, validate255.errors);
+      if (!validate263(data.from, { instancePath: instancePath + "/from", parentData: data, parentDataProperty: "from", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate263.errors : append(vErrors, validate263.errors);
         errors = vErrors.length;
       }
     }
     if (data.to !== undefined && func3.call(data, "to")) {
-      if (!validate255(data.to, { instancePath: instancePath + "/to", parentData: data, parentDataProperty: "to", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate255.errors : append(vErrors, validate255.errors);
+      if (!validate263(data.to, { instancePath: instancePath + "/to", parentData: data, parentDataProperty: "to", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate263.errors : append(vErrors, validate263.errors);
         errors = vErrors.length;
       }
     }
@@ -6976,21 +6976,21 @@ function validate1090(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1090.errors = vErrors;
+  validate1099.errors = vErrors;
   return errors === 0;
 }
-function validate1089(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1098(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1090(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1090.errors : append(vErrors, validate1090.errors);
+  if (!validate1099(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1099.errors : append(vErrors, validate1099.errors);
     errors = vErrors.length;
   }
-  validate1089.errors = vErrors;
+  validate1098.errors = vErrors;
   return errors === 0;
 }
-var checkEntityTag = validate1094;
-function validate1094(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkEntityTag = validate1103;
+function validate1103(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7012,12 +7012,12 @@ function validate1094(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1094.errors = vErrors;
+  validate1103.errors = vErrors;
   return errors === 0;
 }
-var checkEntityTags = validate1095;
+var checkEntityTags = validate1104;
 var pattern4 = new RegExp('^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$', "u");
-function validate1095(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1104(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7048,11 +7048,11 @@ function validate1095(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1095.errors = vErrors;
+  validate1104.errors = vErrors;
   return errors === 0;
 }
-var checkFindPlacesQueryLimit = validate1040;
-function validate1040(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkFindPlacesQueryLimit = validate1048;
+function validate1048(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7084,11 +7084,11 @@ function validate1040(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1040.errors = vErrors;
+  validate1048.errors = vErrors;
   return errors === 0;
 }
-var checkGetMarketPathPlanYear = validate1041;
-function validate1041(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetMarketPathPlanYear = validate1049;
+function validate1049(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7120,11 +7120,11 @@ function validate1041(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1041.errors = vErrors;
+  validate1049.errors = vErrors;
   return errors === 0;
 }
-var checkGetPlanQueryAsOf = validate1042;
-function validate1042(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetPlanQueryAsOf = validate1050;
+function validate1050(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7146,11 +7146,11 @@ function validate1042(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1042.errors = vErrors;
+  validate1050.errors = vErrors;
   return errors === 0;
 }
-var checkGroupQuote = validate1096;
-var schema436 = { type: "object", additionalProperties: false, required: ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", format: "int32" }, employees: { type: "array", items: { type: "object", additionalProperties: false, properties: { error: { $ref: "#/$defs/Note" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, lowestSilver: { $ref: "#/$defs/Dollars" }, plan: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" } } }, allowance: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" }, affordableCost: { $ref: "#/$defs/Dollars" }, isAffordable: { type: "boolean" }, minimumAllowance: { $ref: "#/$defs/Dollars" } } } }, failedTotal: { type: "integer", format: "int32" }, affordableTotal: { type: "integer", format: "int32" }, minimumAllowance: { $ref: "#/$defs/Dollars" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/GroupQuoteItem" } }, total: { type: "integer", format: "int32" }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, leftOutTotal: { type: "integer", format: "int32" }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
+var checkGroupQuote = validate1105;
+var schema440 = { type: "object", additionalProperties: false, required: ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", format: "int32" }, employees: { type: "array", items: { type: "object", additionalProperties: false, properties: { error: { $ref: "#/$defs/Note" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, lowestSilver: { $ref: "#/$defs/Dollars" }, plan: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" } } }, allowance: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" }, affordableCost: { $ref: "#/$defs/Dollars" }, isAffordable: { type: "boolean" }, minimumAllowance: { $ref: "#/$defs/Dollars" } } } }, failedTotal: { type: "integer", format: "int32" }, affordableTotal: { type: "integer", format: "int32" }, minimumAllowance: { $ref: "#/$defs/Dollars" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/GroupQuoteItem" } }, total: { type: "integer", format: "int32" }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, leftOutTotal: { type: "integer", format: "int32" }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
 var formats24 = require_formats().fullFormats.int32;
 var schema270 = { type: "object", additionalProperties: { type: ["string", "number"] } };
 function validate136(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
@@ -7245,8 +7245,355 @@ function validate136(data, { instancePath = "", parentData, parentDataProperty, 
   validate136.errors = vErrors;
   return errors === 0;
 }
-var schema445 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "employerCost", "employeeCost"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, employerCost: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, familyDeductible: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, familyOutOfPocketLimit: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, shares: { type: "array", items: { type: "object", additionalProperties: false, required: ["employee", "premium", "employerCost", "employeeCost"], properties: { employee: { type: "integer", format: "int32" }, premium: { $ref: "#/$defs/Dollars" }, employerCost: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" } } } } } };
-function validate213(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema449 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "employerCost", "employeeCost"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, employerCost: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, familyDeductible: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, familyOutOfPocketLimit: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, services: { $ref: "#/$defs/QuotedServices" }, shares: { type: "array", items: { type: "object", additionalProperties: false, required: ["employee", "premium", "employerCost", "employeeCost"], properties: { employee: { type: "integer", format: "int32" }, premium: { $ref: "#/$defs/Dollars" }, employerCost: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" } } } } } };
+var schema364 = { type: "array", items: { type: "object", additionalProperties: false, required: ["service"], properties: { service: { type: "string" }, covered: { type: "boolean" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { type: "number" }, per: { $ref: "#/$defs/Per" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, text: { type: "string" }, limit: { type: "object", additionalProperties: false, required: ["quantity", "unit", "period"], properties: { quantity: { type: "number" }, unit: { type: "string" }, period: { type: "string" } } }, freeVisits: { type: "integer", format: "int32" }, copayVisits: { type: "integer", format: "int32" }, maxCopayDays: { type: "integer", format: "int32" }, maxCoinsurance: { $ref: "#/$defs/Dollars" }, isExcludedFromOutOfPocketLimit: { type: "boolean" } } } };
+function validate177(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (Array.isArray(data)) {
+    const len0 = data.length;
+    for (let i0 = 0;i0 < len0; i0++) {
+      let data0 = data[i0];
+      if (data0 && typeof data0 == "object" && !Array.isArray(data0)) {
+        if (data0.service === undefined || !func3.call(data0, "service")) {
+          const err0 = { instancePath: instancePath + "/" + i0, schemaPath: "#/items/required", keyword: "required", params: { missingProperty: "service" }, message: "must have required property '" + "service" + "'" };
+          if (vErrors === null) {
+            vErrors = [err0];
+          } else {
+            vErrors.push(err0);
+          }
+          errors++;
+        }
+        for (const key0 of Object.keys(data0)) {
+          if (!func3.call(schema364.items.properties, key0)) {
+            const err1 = { instancePath: instancePath + "/" + i0, schemaPath: "#/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["service", "covered", "copay", "coinsurance", "per", "deductibleApplies", "text", "limit", "freeVisits", "copayVisits", "maxCopayDays", "maxCoinsurance", "isExcludedFromOutOfPocketLimit"] }, message: "must NOT have additional properties" };
+            if (vErrors === null) {
+              vErrors = [err1];
+            } else {
+              vErrors.push(err1);
+            }
+            errors++;
+          }
+        }
+        if (data0.service !== undefined && func3.call(data0, "service")) {
+          if (typeof data0.service !== "string") {
+            const err2 = { instancePath: instancePath + "/" + i0 + "/service", schemaPath: "#/items/properties/service/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+            if (vErrors === null) {
+              vErrors = [err2];
+            } else {
+              vErrors.push(err2);
+            }
+            errors++;
+          }
+        }
+        if (data0.covered !== undefined && func3.call(data0, "covered")) {
+          if (typeof data0.covered !== "boolean") {
+            const err3 = { instancePath: instancePath + "/" + i0 + "/covered", schemaPath: "#/items/properties/covered/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+            if (vErrors === null) {
+              vErrors = [err3];
+            } else {
+              vErrors.push(err3);
+            }
+            errors++;
+          }
+        }
+        if (data0.copay !== undefined && func3.call(data0, "copay")) {
+          let data3 = data0.copay;
+          if (typeof data3 == "number" && isFinite(data3)) {
+            if (data3 < 0 || isNaN(data3)) {
+              const err4 = { instancePath: instancePath + "/" + i0 + "/copay", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+              if (vErrors === null) {
+                vErrors = [err4];
+              } else {
+                vErrors.push(err4);
+              }
+              errors++;
+            }
+          } else {
+            const err5 = { instancePath: instancePath + "/" + i0 + "/copay", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            if (vErrors === null) {
+              vErrors = [err5];
+            } else {
+              vErrors.push(err5);
+            }
+            errors++;
+          }
+        }
+        if (data0.coinsurance !== undefined && func3.call(data0, "coinsurance")) {
+          let data4 = data0.coinsurance;
+          if (!(typeof data4 == "number" && isFinite(data4))) {
+            const err6 = { instancePath: instancePath + "/" + i0 + "/coinsurance", schemaPath: "#/items/properties/coinsurance/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            if (vErrors === null) {
+              vErrors = [err6];
+            } else {
+              vErrors.push(err6);
+            }
+            errors++;
+          }
+        }
+        if (data0.per !== undefined && func3.call(data0, "per")) {
+          let data5 = data0.per;
+          if (typeof data5 !== "string") {
+            const err7 = { instancePath: instancePath + "/" + i0 + "/per", schemaPath: "#/$defs/Per/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+            if (vErrors === null) {
+              vErrors = [err7];
+            } else {
+              vErrors.push(err7);
+            }
+            errors++;
+          }
+          if (!(data5 === "visit" || data5 === "day" || data5 === "stay" || data5 === "prescription")) {
+            const err8 = { instancePath: instancePath + "/" + i0 + "/per", schemaPath: "#/$defs/Per/enum", keyword: "enum", params: { allowedValues: schema81.enum }, message: "must be equal to one of the allowed values" };
+            if (vErrors === null) {
+              vErrors = [err8];
+            } else {
+              vErrors.push(err8);
+            }
+            errors++;
+          }
+        }
+        if (data0.deductibleApplies !== undefined && func3.call(data0, "deductibleApplies")) {
+          let data6 = data0.deductibleApplies;
+          if (typeof data6 !== "string") {
+            const err9 = { instancePath: instancePath + "/" + i0 + "/deductibleApplies", schemaPath: "#/$defs/DeductibleApplies/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+            if (vErrors === null) {
+              vErrors = [err9];
+            } else {
+              vErrors.push(err9);
+            }
+            errors++;
+          }
+          if (!(data6 === "no" || data6 === "first" || data6 === "also")) {
+            const err10 = { instancePath: instancePath + "/" + i0 + "/deductibleApplies", schemaPath: "#/$defs/DeductibleApplies/enum", keyword: "enum", params: { allowedValues: schema82.enum }, message: "must be equal to one of the allowed values" };
+            if (vErrors === null) {
+              vErrors = [err10];
+            } else {
+              vErrors.push(err10);
+            }
+            errors++;
+          }
+        }
+        if (data0.text !== undefined && func3.call(data0, "text")) {
+          if (typeof data0.text !== "string") {
+            const err11 = { instancePath: instancePath + "/" + i0 + "/text", schemaPath: "#/items/properties/text/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+            if (vErrors === null) {
+              vErrors = [err11];
+            } else {
+              vErrors.push(err11);
+            }
+            errors++;
+          }
+        }
+        if (data0.limit !== undefined && func3.call(data0, "limit")) {
+          let data8 = data0.limit;
+          if (data8 && typeof data8 == "object" && !Array.isArray(data8)) {
+            if (data8.quantity === undefined || !func3.call(data8, "quantity")) {
+              const err12 = { instancePath: instancePath + "/" + i0 + "/limit", schemaPath: "#/items/properties/limit/required", keyword: "required", params: { missingProperty: "quantity" }, message: "must have required property '" + "quantity" + "'" };
+              if (vErrors === null) {
+                vErrors = [err12];
+              } else {
+                vErrors.push(err12);
+              }
+              errors++;
+            }
+            if (data8.unit === undefined || !func3.call(data8, "unit")) {
+              const err13 = { instancePath: instancePath + "/" + i0 + "/limit", schemaPath: "#/items/properties/limit/required", keyword: "required", params: { missingProperty: "unit" }, message: "must have required property '" + "unit" + "'" };
+              if (vErrors === null) {
+                vErrors = [err13];
+              } else {
+                vErrors.push(err13);
+              }
+              errors++;
+            }
+            if (data8.period === undefined || !func3.call(data8, "period")) {
+              const err14 = { instancePath: instancePath + "/" + i0 + "/limit", schemaPath: "#/items/properties/limit/required", keyword: "required", params: { missingProperty: "period" }, message: "must have required property '" + "period" + "'" };
+              if (vErrors === null) {
+                vErrors = [err14];
+              } else {
+                vErrors.push(err14);
+              }
+              errors++;
+            }
+            for (const key1 of Object.keys(data8)) {
+              if (!(key1 === "quantity" || key1 === "unit" || key1 === "period")) {
+                const err15 = { instancePath: instancePath + "/" + i0 + "/limit", schemaPath: "#/items/properties/limit/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["quantity", "unit", "period"] }, message: "must NOT have additional properties" };
+                if (vErrors === null) {
+                  vErrors = [err15];
+                } else {
+                  vErrors.push(err15);
+                }
+                errors++;
+              }
+            }
+            if (data8.quantity !== undefined && func3.call(data8, "quantity")) {
+              let data9 = data8.quantity;
+              if (!(typeof data9 == "number" && isFinite(data9))) {
+                const err16 = { instancePath: instancePath + "/" + i0 + "/limit/quantity", schemaPath: "#/items/properties/limit/properties/quantity/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+                if (vErrors === null) {
+                  vErrors = [err16];
+                } else {
+                  vErrors.push(err16);
+                }
+                errors++;
+              }
+            }
+            if (data8.unit !== undefined && func3.call(data8, "unit")) {
+              if (typeof data8.unit !== "string") {
+                const err17 = { instancePath: instancePath + "/" + i0 + "/limit/unit", schemaPath: "#/items/properties/limit/properties/unit/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err17];
+                } else {
+                  vErrors.push(err17);
+                }
+                errors++;
+              }
+            }
+            if (data8.period !== undefined && func3.call(data8, "period")) {
+              if (typeof data8.period !== "string") {
+                const err18 = { instancePath: instancePath + "/" + i0 + "/limit/period", schemaPath: "#/items/properties/limit/properties/period/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err18];
+                } else {
+                  vErrors.push(err18);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err19 = { instancePath: instancePath + "/" + i0 + "/limit", schemaPath: "#/items/properties/limit/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            if (vErrors === null) {
+              vErrors = [err19];
+            } else {
+              vErrors.push(err19);
+            }
+            errors++;
+          }
+        }
+        if (data0.freeVisits !== undefined && func3.call(data0, "freeVisits")) {
+          let data12 = data0.freeVisits;
+          if (!(typeof data12 == "number" && (!(data12 % 1) && !isNaN(data12)) && isFinite(data12))) {
+            const err20 = { instancePath: instancePath + "/" + i0 + "/freeVisits", schemaPath: "#/items/properties/freeVisits/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+            if (vErrors === null) {
+              vErrors = [err20];
+            } else {
+              vErrors.push(err20);
+            }
+            errors++;
+          }
+          if (typeof data12 == "number" && isFinite(data12)) {
+            if (!formats24.validate(data12)) {
+              const err21 = { instancePath: instancePath + "/" + i0 + "/freeVisits", schemaPath: "#/items/properties/freeVisits/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+              if (vErrors === null) {
+                vErrors = [err21];
+              } else {
+                vErrors.push(err21);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data0.copayVisits !== undefined && func3.call(data0, "copayVisits")) {
+          let data13 = data0.copayVisits;
+          if (!(typeof data13 == "number" && (!(data13 % 1) && !isNaN(data13)) && isFinite(data13))) {
+            const err22 = { instancePath: instancePath + "/" + i0 + "/copayVisits", schemaPath: "#/items/properties/copayVisits/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+            if (vErrors === null) {
+              vErrors = [err22];
+            } else {
+              vErrors.push(err22);
+            }
+            errors++;
+          }
+          if (typeof data13 == "number" && isFinite(data13)) {
+            if (!formats24.validate(data13)) {
+              const err23 = { instancePath: instancePath + "/" + i0 + "/copayVisits", schemaPath: "#/items/properties/copayVisits/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+              if (vErrors === null) {
+                vErrors = [err23];
+              } else {
+                vErrors.push(err23);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data0.maxCopayDays !== undefined && func3.call(data0, "maxCopayDays")) {
+          let data14 = data0.maxCopayDays;
+          if (!(typeof data14 == "number" && (!(data14 % 1) && !isNaN(data14)) && isFinite(data14))) {
+            const err24 = { instancePath: instancePath + "/" + i0 + "/maxCopayDays", schemaPath: "#/items/properties/maxCopayDays/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+            if (vErrors === null) {
+              vErrors = [err24];
+            } else {
+              vErrors.push(err24);
+            }
+            errors++;
+          }
+          if (typeof data14 == "number" && isFinite(data14)) {
+            if (!formats24.validate(data14)) {
+              const err25 = { instancePath: instancePath + "/" + i0 + "/maxCopayDays", schemaPath: "#/items/properties/maxCopayDays/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+              if (vErrors === null) {
+                vErrors = [err25];
+              } else {
+                vErrors.push(err25);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data0.maxCoinsurance !== undefined && func3.call(data0, "maxCoinsurance")) {
+          let data15 = data0.maxCoinsurance;
+          if (typeof data15 == "number" && isFinite(data15)) {
+            if (data15 < 0 || isNaN(data15)) {
+              const err26 = { instancePath: instancePath + "/" + i0 + "/maxCoinsurance", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+              if (vErrors === null) {
+                vErrors = [err26];
+              } else {
+                vErrors.push(err26);
+              }
+              errors++;
+            }
+          } else {
+            const err27 = { instancePath: instancePath + "/" + i0 + "/maxCoinsurance", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+            if (vErrors === null) {
+              vErrors = [err27];
+            } else {
+              vErrors.push(err27);
+            }
+            errors++;
+          }
+        }
+        if (data0.isExcludedFromOutOfPocketLimit !== undefined && func3.call(data0, "isExcludedFromOutOfPocketLimit")) {
+          if (typeof data0.isExcludedFromOutOfPocketLimit !== "boolean") {
+            const err28 = { instancePath: instancePath + "/" + i0 + "/isExcludedFromOutOfPocketLimit", schemaPath: "#/items/properties/isExcludedFromOutOfPocketLimit/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+            if (vErrors === null) {
+              vErrors = [err28];
+            } else {
+              vErrors.push(err28);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err29 = { instancePath: instancePath + "/" + i0, schemaPath: "#/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+        if (vErrors === null) {
+          vErrors = [err29];
+        } else {
+          vErrors.push(err29);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err30 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+    if (vErrors === null) {
+      vErrors = [err30];
+    } else {
+      vErrors.push(err30);
+    }
+    errors++;
+  }
+  validate177.errors = vErrors;
+  return errors === 0;
+}
+function validate219(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -7296,8 +7643,8 @@ function validate213(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema445.properties, key0)) {
-        const err5 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "planName", "issuer", "metalLevel", "planType", "premium", "employerCost", "employeeCost", "deductible", "familyDeductible", "drugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "isHsaEligible", "documents", "shares"] }, message: "must NOT have additional properties" };
+      if (!func3.call(schema449.properties, key0)) {
+        const err5 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "planName", "issuer", "metalLevel", "planType", "premium", "employerCost", "employeeCost", "deductible", "familyDeductible", "drugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "isHsaEligible", "documents", "services", "shares"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -7651,14 +7998,20 @@ function validate213(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
+    if (data.services !== undefined && func3.call(data, "services")) {
+      if (!validate177(data.services, { instancePath: instancePath + "/services", parentData: data, parentDataProperty: "services", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate177.errors : append(vErrors, validate177.errors);
+        errors = vErrors.length;
+      }
+    }
     if (data.shares !== undefined && func3.call(data, "shares")) {
-      let data16 = data.shares;
-      if (Array.isArray(data16)) {
-        const len0 = data16.length;
+      let data17 = data.shares;
+      if (Array.isArray(data17)) {
+        const len0 = data17.length;
         for (let i0 = 0;i0 < len0; i0++) {
-          let data17 = data16[i0];
-          if (data17 && typeof data17 == "object" && !Array.isArray(data17)) {
-            if (data17.employee === undefined || !func3.call(data17, "employee")) {
+          let data18 = data17[i0];
+          if (data18 && typeof data18 == "object" && !Array.isArray(data18)) {
+            if (data18.employee === undefined || !func3.call(data18, "employee")) {
               const err38 = { instancePath: instancePath + "/shares/" + i0, schemaPath: "#/properties/shares/items/required", keyword: "required", params: { missingProperty: "employee" }, message: "must have required property '" + "employee" + "'" };
               if (vErrors === null) {
                 vErrors = [err38];
@@ -7667,7 +8020,7 @@ function validate213(data, { instancePath = "", parentData, parentDataProperty, 
               }
               errors++;
             }
-            if (data17.premium === undefined || !func3.call(data17, "premium")) {
+            if (data18.premium === undefined || !func3.call(data18, "premium")) {
               const err39 = { instancePath: instancePath + "/shares/" + i0, schemaPath: "#/properties/shares/items/required", keyword: "required", params: { missingProperty: "premium" }, message: "must have required property '" + "premium" + "'" };
               if (vErrors === null) {
                 vErrors = [err39];
@@ -7676,7 +8029,7 @@ function validate213(data, { instancePath = "", parentData, parentDataProperty, 
               }
               errors++;
             }
-            if (data17.employerCost === undefined || !func3.call(data17, "employerCost")) {
+            if (data18.employerCost === undefined || !func3.call(data18, "employerCost")) {
               const err40 = { instancePath: instancePath + "/shares/" + i0, schemaPath: "#/properties/shares/items/required", keyword: "required", params: { missingProperty: "employerCost" }, message: "must have required property '" + "employerCost" + "'" };
               if (vErrors === null) {
                 vErrors = [err40];
@@ -7685,7 +8038,7 @@ function validate213(data, { instancePath = "", parentData, parentDataProperty, 
               }
               errors++;
             }
-            if (data17.employeeCost === undefined || !func3.call(data17, "employeeCost")) {
+            if (data18.employeeCost === undefined || !func3.call(data18, "employeeCost")) {
               const err41 = { instancePath: instancePath + "/shares/" + i0, schemaPath: "#/properties/shares/items/required", keyword: "required", params: { missingProperty: "employeeCost" }, message: "must have required property '" + "employeeCost" + "'" };
               if (vErrors === null) {
                 vErrors = [err41];
@@ -7694,7 +8047,7 @@ function validate213(data, { instancePath = "", parentData, parentDataProperty, 
               }
               errors++;
             }
-            for (const key3 of Object.keys(data17)) {
+            for (const key3 of Object.keys(data18)) {
               if (!(key3 === "employee" || key3 === "premium" || key3 === "employerCost" || key3 === "employeeCost")) {
                 const err42 = { instancePath: instancePath + "/shares/" + i0, schemaPath: "#/properties/shares/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key3, allowed: ["employee", "premium", "employerCost", "employeeCost"] }, message: "must NOT have additional properties" };
                 if (vErrors === null) {
@@ -7705,9 +8058,9 @@ function validate213(data, { instancePath = "", parentData, parentDataProperty, 
                 errors++;
               }
             }
-            if (data17.employee !== undefined && func3.call(data17, "employee")) {
-              let data18 = data17.employee;
-              if (!(typeof data18 == "number" && (!(data18 % 1) && !isNaN(data18)) && isFinite(data18))) {
+            if (data18.employee !== undefined && func3.call(data18, "employee")) {
+              let data19 = data18.employee;
+              if (!(typeof data19 == "number" && (!(data19 % 1) && !isNaN(data19)) && isFinite(data19))) {
                 const err43 = { instancePath: instancePath + "/shares/" + i0 + "/employee", schemaPath: "#/properties/shares/items/properties/employee/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
                 if (vErrors === null) {
                   vErrors = [err43];
@@ -7716,8 +8069,8 @@ function validate213(data, { instancePath = "", parentData, parentDataProperty, 
                 }
                 errors++;
               }
-              if (typeof data18 == "number" && isFinite(data18)) {
-                if (!formats24.validate(data18)) {
+              if (typeof data19 == "number" && isFinite(data19)) {
+                if (!formats24.validate(data19)) {
                   const err44 = { instancePath: instancePath + "/shares/" + i0 + "/employee", schemaPath: "#/properties/shares/items/properties/employee/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
                   if (vErrors === null) {
                     vErrors = [err44];
@@ -7728,10 +8081,10 @@ function validate213(data, { instancePath = "", parentData, parentDataProperty, 
                 }
               }
             }
-            if (data17.premium !== undefined && func3.call(data17, "premium")) {
-              let data19 = data17.premium;
-              if (typeof data19 == "number" && isFinite(data19)) {
-                if (data19 < 0 || isNaN(data19)) {
+            if (data18.premium !== undefined && func3.call(data18, "premium")) {
+              let data20 = data18.premium;
+              if (typeof data20 == "number" && isFinite(data20)) {
+                if (data20 < 0 || isNaN(data20)) {
                   const err45 = { instancePath: instancePath + "/shares/" + i0 + "/premium", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
                   if (vErrors === null) {
                     vErrors = [err45];
@@ -7750,10 +8103,10 @@ function validate213(data, { instancePath = "", parentData, parentDataProperty, 
                 errors++;
               }
             }
-            if (data17.employerCost !== undefined && func3.call(data17, "employerCost")) {
-              let data20 = data17.employerCost;
-              if (typeof data20 == "number" && isFinite(data20)) {
-                if (data20 < 0 || isNaN(data20)) {
+            if (data18.employerCost !== undefined && func3.call(data18, "employerCost")) {
+              let data21 = data18.employerCost;
+              if (typeof data21 == "number" && isFinite(data21)) {
+                if (data21 < 0 || isNaN(data21)) {
                   const err47 = { instancePath: instancePath + "/shares/" + i0 + "/employerCost", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
                   if (vErrors === null) {
                     vErrors = [err47];
@@ -7772,10 +8125,10 @@ function validate213(data, { instancePath = "", parentData, parentDataProperty, 
                 errors++;
               }
             }
-            if (data17.employeeCost !== undefined && func3.call(data17, "employeeCost")) {
-              let data21 = data17.employeeCost;
-              if (typeof data21 == "number" && isFinite(data21)) {
-                if (data21 < 0 || isNaN(data21)) {
+            if (data18.employeeCost !== undefined && func3.call(data18, "employeeCost")) {
+              let data22 = data18.employeeCost;
+              if (typeof data22 == "number" && isFinite(data22)) {
+                if (data22 < 0 || isNaN(data22)) {
                   const err49 = { instancePath: instancePath + "/shares/" + i0 + "/employeeCost", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
                   if (vErrors === null) {
                     vErrors = [err49];
@@ -7823,10 +8176,10 @@ function validate213(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate213.errors = vErrors;
+  validate219.errors = vErrors;
   return errors === 0;
 }
-function validate1097(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1106(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -7885,7 +8238,7 @@ function validate1097(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema436.properties, key0)) {
+      if (!func3.call(schema440.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["kind", "planYear", "employees", "failedTotal", "affordableTotal", "minimumAllowance", "county", "countyName", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -7907,7 +8260,7 @@ function validate1097(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data0 === "small-group" || data0 === "ichra")) {
-        const err8 = { instancePath: instancePath + "/kind", schemaPath: "#/properties/kind/enum", keyword: "enum", params: { allowedValues: schema436.properties.kind.enum }, message: "must be equal to one of the allowed values" };
+        const err8 = { instancePath: instancePath + "/kind", schemaPath: "#/properties/kind/enum", keyword: "enum", params: { allowedValues: schema440.properties.kind.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err8];
         } else {
@@ -7947,7 +8300,7 @@ function validate1097(data, { instancePath = "", parentData, parentDataProperty,
           let data3 = data2[i0];
           if (data3 && typeof data3 == "object" && !Array.isArray(data3)) {
             for (const key1 of Object.keys(data3)) {
-              if (!func3.call(schema436.properties.employees.items.properties, key1)) {
+              if (!func3.call(schema440.properties.employees.items.properties, key1)) {
                 const err11 = { instancePath: instancePath + "/employees/" + i0, schemaPath: "#/properties/employees/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["error", "county", "countyName", "lowestSilver", "plan", "allowance", "employeeCost", "affordableCost", "isAffordable", "minimumAllowance"] }, message: "must NOT have additional properties" };
                 if (vErrors === null) {
                   vErrors = [err11];
@@ -8345,8 +8698,8 @@ function validate1097(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data22)) {
         const len1 = data22.length;
         for (let i1 = 0;i1 < len1; i1++) {
-          if (!validate213(data22[i1], { instancePath: instancePath + "/items/" + i1, parentData: data22, parentDataProperty: i1, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate213.errors : append(vErrors, validate213.errors);
+          if (!validate219(data22[i1], { instancePath: instancePath + "/items/" + i1, parentData: data22, parentDataProperty: i1, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate219.errors : append(vErrors, validate219.errors);
             errors = vErrors.length;
           }
         }
@@ -8489,7 +8842,7 @@ function validate1097(data, { instancePath = "", parentData, parentDataProperty,
                   errors++;
                 }
                 if (!(data30 === "needs-zip-code" || data30 === "unknown-rate" || data30 === "no-family-tier" || data30 === "missing-variant" || data30 === "not-for-everyone")) {
-                  const err58 = { instancePath: instancePath + "/leftOut/" + i2 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/enum", keyword: "enum", params: { allowedValues: schema436.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" };
+                  const err58 = { instancePath: instancePath + "/leftOut/" + i2 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/enum", keyword: "enum", params: { allowedValues: schema440.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" };
                   if (vErrors === null) {
                     vErrors = [err58];
                   } else {
@@ -8604,23 +8957,23 @@ function validate1097(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1097.errors = vErrors;
+  validate1106.errors = vErrors;
   return errors === 0;
 }
-function validate1096(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1105(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1097(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1097.errors : append(vErrors, validate1097.errors);
+  if (!validate1106(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1106.errors : append(vErrors, validate1106.errors);
     errors = vErrors.length;
   }
-  validate1096.errors = vErrors;
+  validate1105.errors = vErrors;
   return errors === 0;
 }
-var checkGroupQuoteRequest = validate1102;
-var schema422 = { type: "object", additionalProperties: false, required: ["kind", "employees"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, effectiveDate: { $ref: "#/$defs/Day" }, org: { $ref: "#/$defs/Org" }, employees: { type: "array", minItems: 1, maxItems: 5000, if: { minItems: 5001 }, else: { items: { $ref: "#/$defs/GroupEmployee" } } }, county: { $ref: "#/$defs/County" }, zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, contribution: { type: "object", additionalProperties: false, properties: { employee: { $ref: "#/$defs/Contribution" }, dependents: { $ref: "#/$defs/Contribution" } } }, exchange: { type: "string", enum: ["on", "off", "any"] }, filter: { $ref: "#/$defs/QuoteFilter" }, offset: { type: "integer", minimum: 0, maximum: 1e5 }, limit: { type: "integer", minimum: 0, maximum: 1000 }, include: { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["shares"] } } }, allowance: { $ref: "#/$defs/MonthlyPrice" } } };
-var schema425 = { type: "object", additionalProperties: false, properties: { people: { type: "array", maxItems: 50, if: { minItems: 51 }, else: { items: { type: "object", additionalProperties: false, properties: { age: { type: "number" }, usesTobacco: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] } } } } }, county: { type: "string", maxLength: 64 }, zipCode: { type: "string", maxLength: 64 }, income: { type: "number" }, allowance: { type: "number" } } };
-function validate201(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGroupQuoteRequest = validate1111;
+var schema425 = { type: "object", additionalProperties: false, required: ["kind", "employees"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, effectiveDate: { $ref: "#/$defs/Day" }, org: { $ref: "#/$defs/Org" }, employees: { type: "array", minItems: 1, maxItems: 5000, if: { minItems: 5001 }, else: { items: { $ref: "#/$defs/GroupEmployee" } } }, county: { $ref: "#/$defs/County" }, zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, contribution: { type: "object", additionalProperties: false, properties: { employee: { $ref: "#/$defs/Contribution" }, dependents: { $ref: "#/$defs/Contribution" } } }, exchange: { type: "string", enum: ["on", "off", "any"] }, filter: { $ref: "#/$defs/QuoteFilter" }, offset: { type: "integer", minimum: 0, maximum: 1e5 }, limit: { type: "integer", minimum: 0, maximum: 1000 }, services: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ServiceCode" } } }, include: { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["shares"] } } }, allowance: { $ref: "#/$defs/MonthlyPrice" } } };
+var schema428 = { type: "object", additionalProperties: false, properties: { people: { type: "array", maxItems: 50, if: { minItems: 51 }, else: { items: { type: "object", additionalProperties: false, properties: { age: { type: "number" }, usesTobacco: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] } } } } }, county: { type: "string", maxLength: 64 }, zipCode: { type: "string", maxLength: 64 }, income: { type: "number" }, allowance: { type: "number" } } };
+function validate207(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -8706,7 +9059,7 @@ function validate201(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate201.errors = vErrors;
+  validate207.errors = vErrors;
   return errors === 0;
 }
 var schema297 = { type: "object", additionalProperties: false, properties: { metalLevel: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/Words" } } }, planType: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/Words" } } }, issuer: { type: "array", maxItems: 50, if: { minItems: 51 }, else: { items: { $ref: "#/$defs/Words" } } }, objectId: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ObjectId" } } }, deductibleMax: { $ref: "#/$defs/Dollars" }, netPremiumMax: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" } } };
@@ -9233,7 +9586,7 @@ function validate151(data, { instancePath = "", parentData, parentDataProperty, 
   validate151.errors = vErrors;
   return errors === 0;
 }
-function validate1103(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1112(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -9256,8 +9609,8 @@ function validate1103(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema422.properties, key0)) {
-        const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["kind", "planYear", "effectiveDate", "org", "employees", "county", "zipCode", "contribution", "exchange", "filter", "offset", "limit", "include", "allowance"] }, message: "must NOT have additional properties" };
+      if (!func3.call(schema425.properties, key0)) {
+        const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["kind", "planYear", "effectiveDate", "org", "employees", "county", "zipCode", "contribution", "exchange", "filter", "offset", "limit", "services", "include", "allowance"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
         } else {
@@ -9278,7 +9631,7 @@ function validate1103(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data0 === "small-group" || data0 === "ichra")) {
-        const err4 = { instancePath: instancePath + "/kind", schemaPath: "#/properties/kind/enum", keyword: "enum", params: { allowedValues: schema422.properties.kind.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/kind", schemaPath: "#/properties/kind/enum", keyword: "enum", params: { allowedValues: schema425.properties.kind.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -9502,7 +9855,7 @@ function validate1103(data, { instancePath = "", parentData, parentDataProperty,
                             errors++;
                           }
                           if (!(data10 === "self" || data10 === "spouse" || data10 === "dependent")) {
-                            const err21 = { instancePath: instancePath + "/employees/" + i0 + "/people/" + i1 + "/relationship", schemaPath: "#/$defs/GroupEmployee/properties/people/else/items/properties/relationship/enum", keyword: "enum", params: { allowedValues: schema425.properties.people.else.items.properties.relationship.enum }, message: "must be equal to one of the allowed values" };
+                            const err21 = { instancePath: instancePath + "/employees/" + i0 + "/people/" + i1 + "/relationship", schemaPath: "#/$defs/GroupEmployee/properties/people/else/items/properties/relationship/enum", keyword: "enum", params: { allowedValues: schema428.properties.people.else.items.properties.relationship.enum }, message: "must be equal to one of the allowed values" };
                             if (vErrors === null) {
                               vErrors = [err21];
                             } else {
@@ -9769,14 +10122,14 @@ function validate1103(data, { instancePath = "", parentData, parentDataProperty,
           }
         }
         if (data17.employee !== undefined && func3.call(data17, "employee")) {
-          if (!validate201(data17.employee, { instancePath: instancePath + "/contribution/employee", parentData: data17, parentDataProperty: "employee", rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate201.errors : append(vErrors, validate201.errors);
+          if (!validate207(data17.employee, { instancePath: instancePath + "/contribution/employee", parentData: data17, parentDataProperty: "employee", rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate207.errors : append(vErrors, validate207.errors);
             errors = vErrors.length;
           }
         }
         if (data17.dependents !== undefined && func3.call(data17, "dependents")) {
-          if (!validate201(data17.dependents, { instancePath: instancePath + "/contribution/dependents", parentData: data17, parentDataProperty: "dependents", rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate201.errors : append(vErrors, validate201.errors);
+          if (!validate207(data17.dependents, { instancePath: instancePath + "/contribution/dependents", parentData: data17, parentDataProperty: "dependents", rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate207.errors : append(vErrors, validate207.errors);
             errors = vErrors.length;
           }
         }
@@ -9802,7 +10155,7 @@ function validate1103(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data20 === "on" || data20 === "off" || data20 === "any")) {
-        const err48 = { instancePath: instancePath + "/exchange", schemaPath: "#/properties/exchange/enum", keyword: "enum", params: { allowedValues: schema422.properties.exchange.enum }, message: "must be equal to one of the allowed values" };
+        const err48 = { instancePath: instancePath + "/exchange", schemaPath: "#/properties/exchange/enum", keyword: "enum", params: { allowedValues: schema425.properties.exchange.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err48];
         } else {
@@ -9881,13 +10234,13 @@ function validate1103(data, { instancePath = "", parentData, parentDataProperty,
         }
       }
     }
-    if (data.include !== undefined && func3.call(data, "include")) {
-      let data24 = data.include;
+    if (data.services !== undefined && func3.call(data, "services")) {
+      let data24 = data.services;
       const _errs62 = errors;
       let valid14 = true;
       const _errs63 = errors;
       if (Array.isArray(data24)) {
-        if (data24.length < 2) {
+        if (data24.length < 21) {
           const err55 = {};
           if (vErrors === null) {
             vErrors = [err55];
@@ -9912,21 +10265,31 @@ function validate1103(data, { instancePath = "", parentData, parentDataProperty,
           const len2 = data24.length;
           for (let i2 = 0;i2 < len2; i2++) {
             let data25 = data24[i2];
-            if (typeof data25 !== "string") {
-              const err56 = { instancePath: instancePath + "/include/" + i2, schemaPath: "#/properties/include/else/items/type", keyword: "type", params: { type: "string" }, message: "must be string" };
-              if (vErrors === null) {
-                vErrors = [err56];
-              } else {
-                vErrors.push(err56);
+            if (typeof data25 === "string") {
+              if (data25.length > 64 && func0(data25) > 64) {
+                const err56 = { instancePath: instancePath + "/services/" + i2, schemaPath: "#/$defs/ServiceCode/maxLength", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" };
+                if (vErrors === null) {
+                  vErrors = [err56];
+                } else {
+                  vErrors.push(err56);
+                }
+                errors++;
               }
-              errors++;
-            }
-            if (!(data25 === "shares")) {
-              const err57 = { instancePath: instancePath + "/include/" + i2, schemaPath: "#/properties/include/else/items/enum", keyword: "enum", params: { allowedValues: schema422.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" };
+              if (!pattern37.test(data25)) {
+                const err57 = { instancePath: instancePath + "/services/" + i2, schemaPath: "#/$defs/ServiceCode/pattern", keyword: "pattern", params: { pattern: "^[a-z0-9][a-z0-9-]*$" }, message: 'must match pattern "' + "^[a-z0-9][a-z0-9-]*$" + '"' };
+                if (vErrors === null) {
+                  vErrors = [err57];
+                } else {
+                  vErrors.push(err57);
+                }
+                errors++;
+              }
+            } else {
+              const err58 = { instancePath: instancePath + "/services/" + i2, schemaPath: "#/$defs/ServiceCode/type", keyword: "type", params: { type: "string" }, message: "must be string" };
               if (vErrors === null) {
-                vErrors = [err57];
+                vErrors = [err58];
               } else {
-                vErrors.push(err57);
+                vErrors.push(err58);
               }
               errors++;
             }
@@ -9936,48 +10299,42 @@ function validate1103(data, { instancePath = "", parentData, parentDataProperty,
         valid14 = _valid2;
       }
       if (!valid14) {
-        const err58 = { instancePath: instancePath + "/include", schemaPath: "#/properties/include/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        const err59 = { instancePath: instancePath + "/services", schemaPath: "#/properties/services/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
         if (vErrors === null) {
-          vErrors = [err58];
+          vErrors = [err59];
         } else {
-          vErrors.push(err58);
+          vErrors.push(err59);
         }
         errors++;
       }
       if (Array.isArray(data24)) {
-        if (data24.length > 1) {
-          const err59 = { instancePath: instancePath + "/include", schemaPath: "#/properties/include/maxItems", keyword: "maxItems", params: { limit: 1 }, message: "must NOT have more than 1 items" };
+        if (data24.length > 20) {
+          const err60 = { instancePath: instancePath + "/services", schemaPath: "#/properties/services/maxItems", keyword: "maxItems", params: { limit: 20 }, message: "must NOT have more than 20 items" };
           if (vErrors === null) {
-            vErrors = [err59];
+            vErrors = [err60];
           } else {
-            vErrors.push(err59);
+            vErrors.push(err60);
           }
           errors++;
         }
       } else {
-        const err60 = { instancePath: instancePath + "/include", schemaPath: "#/properties/include/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err61 = { instancePath: instancePath + "/services", schemaPath: "#/properties/services/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err60];
+          vErrors = [err61];
         } else {
-          vErrors.push(err60);
+          vErrors.push(err61);
         }
         errors++;
       }
     }
-    if (data.allowance !== undefined && func3.call(data, "allowance")) {
-      let data26 = data.allowance;
-      if (typeof data26 == "number" && isFinite(data26)) {
-        if (data26 > 1e5 || isNaN(data26)) {
-          const err61 = { instancePath: instancePath + "/allowance", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
-          if (vErrors === null) {
-            vErrors = [err61];
-          } else {
-            vErrors.push(err61);
-          }
-          errors++;
-        }
-        if (data26 < 0 || isNaN(data26)) {
-          const err62 = { instancePath: instancePath + "/allowance", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+    if (data.include !== undefined && func3.call(data, "include")) {
+      let data26 = data.include;
+      const _errs70 = errors;
+      let valid18 = true;
+      const _errs71 = errors;
+      if (Array.isArray(data26)) {
+        if (data26.length < 2) {
+          const err62 = {};
           if (vErrors === null) {
             vErrors = [err62];
           } else {
@@ -9985,41 +10342,130 @@ function validate1103(data, { instancePath = "", parentData, parentDataProperty,
           }
           errors++;
         }
-      } else {
-        const err63 = { instancePath: instancePath + "/allowance", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
-        if (vErrors === null) {
-          vErrors = [err63];
+      }
+      var _valid3 = _errs71 === errors;
+      errors = _errs70;
+      if (vErrors !== null) {
+        if (_errs70) {
+          vErrors.length = _errs70;
         } else {
-          vErrors.push(err63);
+          vErrors = null;
+        }
+      }
+      if (!_valid3) {
+        const _errs72 = errors;
+        if (Array.isArray(data26)) {
+          const len3 = data26.length;
+          for (let i3 = 0;i3 < len3; i3++) {
+            let data27 = data26[i3];
+            if (typeof data27 !== "string") {
+              const err63 = { instancePath: instancePath + "/include/" + i3, schemaPath: "#/properties/include/else/items/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+              if (vErrors === null) {
+                vErrors = [err63];
+              } else {
+                vErrors.push(err63);
+              }
+              errors++;
+            }
+            if (!(data27 === "shares")) {
+              const err64 = { instancePath: instancePath + "/include/" + i3, schemaPath: "#/properties/include/else/items/enum", keyword: "enum", params: { allowedValues: schema425.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" };
+              if (vErrors === null) {
+                vErrors = [err64];
+              } else {
+                vErrors.push(err64);
+              }
+              errors++;
+            }
+          }
+        }
+        var _valid3 = _errs72 === errors;
+        valid18 = _valid3;
+      }
+      if (!valid18) {
+        const err65 = { instancePath: instancePath + "/include", schemaPath: "#/properties/include/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err65];
+        } else {
+          vErrors.push(err65);
+        }
+        errors++;
+      }
+      if (Array.isArray(data26)) {
+        if (data26.length > 1) {
+          const err66 = { instancePath: instancePath + "/include", schemaPath: "#/properties/include/maxItems", keyword: "maxItems", params: { limit: 1 }, message: "must NOT have more than 1 items" };
+          if (vErrors === null) {
+            vErrors = [err66];
+          } else {
+            vErrors.push(err66);
+          }
+          errors++;
+        }
+      } else {
+        const err67 = { instancePath: instancePath + "/include", schemaPath: "#/properties/include/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err67];
+        } else {
+          vErrors.push(err67);
+        }
+        errors++;
+      }
+    }
+    if (data.allowance !== undefined && func3.call(data, "allowance")) {
+      let data28 = data.allowance;
+      if (typeof data28 == "number" && isFinite(data28)) {
+        if (data28 > 1e5 || isNaN(data28)) {
+          const err68 = { instancePath: instancePath + "/allowance", schemaPath: "#/$defs/MonthlyPrice/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" };
+          if (vErrors === null) {
+            vErrors = [err68];
+          } else {
+            vErrors.push(err68);
+          }
+          errors++;
+        }
+        if (data28 < 0 || isNaN(data28)) {
+          const err69 = { instancePath: instancePath + "/allowance", schemaPath: "#/$defs/MonthlyPrice/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err69];
+          } else {
+            vErrors.push(err69);
+          }
+          errors++;
+        }
+      } else {
+        const err70 = { instancePath: instancePath + "/allowance", schemaPath: "#/$defs/MonthlyPrice/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err70];
+        } else {
+          vErrors.push(err70);
         }
         errors++;
       }
     }
   } else {
-    const err64 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err71 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err64];
+      vErrors = [err71];
     } else {
-      vErrors.push(err64);
+      vErrors.push(err71);
     }
     errors++;
   }
-  validate1103.errors = vErrors;
+  validate1112.errors = vErrors;
   return errors === 0;
 }
-function validate1102(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1111(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1103(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1103.errors : append(vErrors, validate1103.errors);
+  if (!validate1112(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1112.errors : append(vErrors, validate1112.errors);
     errors = vErrors.length;
   }
-  validate1102.errors = vErrors;
+  validate1111.errors = vErrors;
   return errors === 0;
 }
-var checkHeaderText = validate1108;
+var checkHeaderText = validate1117;
 var pattern2 = new RegExp("^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$", "u");
-function validate1108(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1117(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -10050,11 +10496,11 @@ function validate1108(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1108.errors = vErrors;
+  validate1117.errors = vErrors;
   return errors === 0;
 }
-var checkHealth = validate1109;
-function validate1109(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkHealth = validate1118;
+function validate1118(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10108,11 +10554,11 @@ function validate1109(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1109.errors = vErrors;
+  validate1118.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyKey = validate1043;
-function validate1043(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyKey = validate1051;
+function validate1051(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -10143,11 +10589,11 @@ function validate1043(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1043.errors = vErrors;
+  validate1051.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyReplayed = validate1044;
-function validate1044(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyReplayed = validate1052;
+function validate1052(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
@@ -10168,12 +10614,12 @@ function validate1044(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1044.errors = vErrors;
+  validate1052.errors = vErrors;
   return errors === 0;
 }
-var checkImportPlansQueryExisting = validate1045;
-var schema1080 = { type: "string", enum: ["keep", "replace"] };
-function validate1045(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkImportPlansQueryExisting = validate1053;
+var schema1084 = { type: "string", enum: ["keep", "replace"] };
+function validate1053(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -10186,7 +10632,7 @@ function validate1045(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "keep" || data === "replace")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1080.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1084.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -10194,12 +10640,12 @@ function validate1045(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1045.errors = vErrors;
+  validate1053.errors = vErrors;
   return errors === 0;
 }
-var checkIndexing = validate1110;
+var checkIndexing = validate1119;
 var schema250 = { type: "object", additionalProperties: false, required: ["objectId", "committed", "searchable", "state"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, committed: { type: "integer", minimum: 1 }, searchable: { type: "integer", minimum: 0 }, state: { type: "string", enum: ["pending", "searchable", "failed"] }, reason: { type: "string" }, timeline: { $ref: "#/$defs/Timeline" }, traceId: { type: "string", pattern: "^[0-9a-f]{32}$" } } };
-function validate1111(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1120(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10533,22 +10979,22 @@ function validate1111(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1111.errors = vErrors;
+  validate1120.errors = vErrors;
   return errors === 0;
 }
-function validate1110(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1119(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1111(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1111.errors : append(vErrors, validate1111.errors);
+  if (!validate1120(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1120.errors : append(vErrors, validate1120.errors);
     errors = vErrors.length;
   }
-  validate1110.errors = vErrors;
+  validate1119.errors = vErrors;
   return errors === 0;
 }
-var checkIndexingState = validate1046;
-var schema1081 = { type: "string", enum: ["pending", "searchable", "failed"] };
-function validate1046(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIndexingState = validate1054;
+var schema1085 = { type: "string", enum: ["pending", "searchable", "failed"] };
+function validate1054(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -10561,7 +11007,7 @@ function validate1046(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "pending" || data === "searchable" || data === "failed")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1081.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1085.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -10569,13 +11015,13 @@ function validate1046(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1046.errors = vErrors;
+  validate1054.errors = vErrors;
   return errors === 0;
 }
-var checkJsonPatch = validate1113;
+var checkJsonPatch = validate1122;
 var schema209 = { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { anyOf: [{ title: "add, replace or test", type: "object", required: ["op", "path", "value"], properties: { op: { type: "string", enum: ["add", "replace", "test"] }, path: { $ref: "#/$defs/JsonPointer" }, value: {} } }, { title: "remove", type: "object", required: ["op", "path"], properties: { op: { type: "string", const: "remove" }, path: { $ref: "#/$defs/JsonPointer" } } }, { title: "move or copy", type: "object", required: ["op", "from", "path"], properties: { op: { type: "string", enum: ["move", "copy"] }, from: { $ref: "#/$defs/JsonPointer" }, path: { $ref: "#/$defs/JsonPointer" } } }] } } };
 var pattern83 = new RegExp("^(?:/(?:[^~/]|~[01])*)*$", "u");
-function validate1114(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1123(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -10976,21 +11422,21 @@ function validate1114(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1114.errors = vErrors;
+  validate1123.errors = vErrors;
   return errors === 0;
 }
-function validate1113(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1122(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1114(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1114.errors : append(vErrors, validate1114.errors);
+  if (!validate1123(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1123.errors : append(vErrors, validate1123.errors);
     errors = vErrors.length;
   }
-  validate1113.errors = vErrors;
+  validate1122.errors = vErrors;
   return errors === 0;
 }
-var checkLimit = validate1047;
-function validate1047(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkLimit = validate1055;
+function validate1055(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -11022,11 +11468,11 @@ function validate1047(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1047.errors = vErrors;
+  validate1055.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAge = validate1048;
-function validate1048(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryAge = validate1056;
+function validate1056(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -11120,12 +11566,12 @@ function validate1048(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1048.errors = vErrors;
+  validate1056.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAttribute = validate1049;
-var pattern273 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
-function validate1049(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryAttribute = validate1057;
+var pattern274 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
+function validate1057(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -11176,7 +11622,7 @@ function validate1049(data, { instancePath = "", parentData, parentDataProperty,
             }
             errors++;
           }
-          if (!pattern273.test(data0)) {
+          if (!pattern274.test(data0)) {
             const err3 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/pattern", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" + '"' };
             if (vErrors === null) {
               vErrors = [err3];
@@ -11227,12 +11673,12 @@ function validate1049(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1049.errors = vErrors;
+  validate1057.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryFacets = validate1050;
-var schema1085 = { type: "array", maxItems: 6, if: { minItems: 7 }, else: { items: { type: "string", enum: ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
-function validate1050(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryFacets = validate1058;
+var schema1089 = { type: "array", maxItems: 6, if: { minItems: 7 }, else: { items: { type: "string", enum: ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
+function validate1058(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -11274,7 +11720,7 @@ function validate1050(data, { instancePath = "", parentData, parentDataProperty,
           errors++;
         }
         if (!(data0 === "planYear" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "issuer" || data0 === "planType")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1085.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1089.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -11315,12 +11761,12 @@ function validate1050(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1050.errors = vErrors;
+  validate1058.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryInclude = validate1051;
-var schema1086 = { type: "array", maxItems: 2, if: { minItems: 3 }, else: { items: { type: "string", enum: ["plan", "total"] } } };
-function validate1051(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryInclude = validate1059;
+var schema1090 = { type: "array", maxItems: 2, if: { minItems: 3 }, else: { items: { type: "string", enum: ["plan", "total"] } } };
+function validate1059(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -11362,7 +11808,7 @@ function validate1051(data, { instancePath = "", parentData, parentDataProperty,
           errors++;
         }
         if (!(data0 === "plan" || data0 === "total")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1086.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1090.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -11403,11 +11849,11 @@ function validate1051(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1051.errors = vErrors;
+  validate1059.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMarket = validate1052;
-function validate1052(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMarket = validate1060;
+function validate1060(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -11509,11 +11955,11 @@ function validate1052(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1052.errors = vErrors;
+  validate1060.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMetalLevel = validate1053;
-function validate1053(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMetalLevel = validate1061;
+function validate1061(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -11615,11 +12061,11 @@ function validate1053(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1053.errors = vErrors;
+  validate1061.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryObjectId = validate1054;
-function validate1054(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryObjectId = validate1062;
+function validate1062(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -11721,11 +12167,11 @@ function validate1054(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1054.errors = vErrors;
+  validate1062.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanType = validate1055;
-function validate1055(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanType = validate1063;
+function validate1063(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -11756,11 +12202,11 @@ function validate1055(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1055.errors = vErrors;
+  validate1063.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanYear = validate1056;
-function validate1056(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanYear = validate1064;
+function validate1064(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -11854,12 +12300,12 @@ function validate1056(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1056.errors = vErrors;
+  validate1064.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQuerySort = validate1057;
-var schema1095 = { type: "string", enum: ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
-function validate1057(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQuerySort = validate1065;
+var schema1099 = { type: "string", enum: ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
+function validate1065(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -11872,7 +12318,7 @@ function validate1057(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "objectId" || data === "planType" || data === "-planType" || data === "creationDate" || data === "-creationDate" || data === "planName" || data === "-planName" || data === "deductible" || data === "-deductible" || data === "outOfPocketLimit" || data === "-outOfPocketLimit" || data === "serviceCopay" || data === "-serviceCopay" || data === "premium" || data === "yearWithoutCare" || data === "yearWithDiabetes" || data === "yearAtMost")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1095.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1099.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -11880,11 +12326,11 @@ function validate1057(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1057.errors = vErrors;
+  validate1065.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryState = validate1058;
-function validate1058(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryState = validate1066;
+function validate1066(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -11968,12 +12414,12 @@ function validate1058(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1058.errors = vErrors;
+  validate1066.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryVariant = validate1059;
-var schema1097 = { type: "string", enum: ["standard"] };
-function validate1059(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryVariant = validate1067;
+var schema1101 = { type: "string", enum: ["standard"] };
+function validate1067(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -11986,7 +12432,7 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "standard")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1097.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1101.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -11994,11 +12440,11 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1059.errors = vErrors;
+  validate1067.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryZipCode = validate1060;
-function validate1060(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryZipCode = validate1068;
+function validate1068(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -12038,11 +12484,11 @@ function validate1060(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1060.errors = vErrors;
+  validate1068.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryAge = validate1061;
-function validate1061(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryAge = validate1069;
+function validate1069(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -12074,12 +12520,12 @@ function validate1061(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1061.errors = vErrors;
+  validate1069.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryExchange = validate1062;
-var schema1100 = { type: "string", enum: ["on", "any"] };
-function validate1062(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryExchange = validate1070;
+var schema1104 = { type: "string", enum: ["on", "any"] };
+function validate1070(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -12092,7 +12538,7 @@ function validate1062(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "on" || data === "any")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1100.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1104.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -12100,12 +12546,12 @@ function validate1062(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1062.errors = vErrors;
+  validate1070.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryMarket = validate1063;
-var schema1101 = { type: "string", enum: ["individual", "small-group"] };
-function validate1063(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryMarket = validate1071;
+var schema1105 = { type: "string", enum: ["individual", "small-group"] };
+function validate1071(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -12118,7 +12564,7 @@ function validate1063(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "individual" || data === "small-group")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1101.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1105.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -12126,11 +12572,11 @@ function validate1063(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1063.errors = vErrors;
+  validate1071.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryQuarter = validate1064;
-function validate1064(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryQuarter = validate1072;
+function validate1072(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -12162,12 +12608,47 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1064.errors = vErrors;
+  validate1072.errors = vErrors;
   return errors === 0;
 }
-var checkLocation = validate1065;
+var checkListPositionsQueryWhatIfPercent = validate1073;
+function validate1073(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (typeof data == "number" && isFinite(data)) {
+    if (data > 200 || isNaN(data)) {
+      const err0 = { instancePath, schemaPath: "#/maximum", keyword: "maximum", params: { comparison: "<=", limit: 200 }, message: "must be <= 200" };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    if (data < -99 || isNaN(data)) {
+      const err1 = { instancePath, schemaPath: "#/minimum", keyword: "minimum", params: { comparison: ">=", limit: -99 }, message: "must be >= -99" };
+      if (vErrors === null) {
+        vErrors = [err1];
+      } else {
+        vErrors.push(err1);
+      }
+      errors++;
+    }
+  } else {
+    const err2 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+    if (vErrors === null) {
+      vErrors = [err2];
+    } else {
+      vErrors.push(err2);
+    }
+    errors++;
+  }
+  validate1073.errors = vErrors;
+  return errors === 0;
+}
+var checkLocation = validate1074;
 var formats2 = /^(?:[a-z][a-z0-9+\-.]*:)?(?:\/?\/(?:(?:[a-z0-9\-._~!$&'()*+,;=:]|%[0-9a-f]{2})*@)?(?:\[(?:(?:(?:(?:[0-9a-f]{1,4}:){6}|::(?:[0-9a-f]{1,4}:){5}|(?:[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){4}|(?:(?:[0-9a-f]{1,4}:){0,1}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){3}|(?:(?:[0-9a-f]{1,4}:){0,2}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){2}|(?:(?:[0-9a-f]{1,4}:){0,3}[0-9a-f]{1,4})?::[0-9a-f]{1,4}:|(?:(?:[0-9a-f]{1,4}:){0,4}[0-9a-f]{1,4})?::)(?:[0-9a-f]{1,4}:[0-9a-f]{1,4}|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?))|(?:(?:[0-9a-f]{1,4}:){0,5}[0-9a-f]{1,4})?::[0-9a-f]{1,4}|(?:(?:[0-9a-f]{1,4}:){0,6}[0-9a-f]{1,4})?::)|[Vv][0-9a-f]+\.[a-z0-9\-._~!$&'()*+,;=:]+)\]|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?)|(?:[a-z0-9\-._~!$&'"()*+,;=]|%[0-9a-f]{2})*)(?::\d*)?(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*|\/(?:(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?|(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?(?:\?(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?(?:#(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?$/i;
-function validate1065(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1074(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -12189,12 +12670,12 @@ function validate1065(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1065.errors = vErrors;
+  validate1074.errors = vErrors;
   return errors === 0;
 }
-var checkMarketDeclaration = validate1116;
+var checkMarketDeclaration = validate1125;
 var schema258 = { type: "object", additionalProperties: false, properties: { benchmarkPlans: { type: "array", maxItems: 5000, if: { minItems: 5001 }, else: { items: { type: "object", additionalProperties: false, required: ["kind", "objectIds"], properties: { kind: { type: "string", enum: ["silver", "dental"] }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } }, objectIds: { type: "array", minItems: 1, maxItems: 5000, if: { minItems: 5001 }, else: { items: { $ref: "#/$defs/ObjectId" } } } } } } }, zipCodes: { type: "array", maxItems: 5000, if: { minItems: 5001 }, else: { items: { type: "object", additionalProperties: false, required: ["zipCode", "counties"], properties: { zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } } } } } }, crosswalk: { type: "array", maxItems: 20000, if: { minItems: 20001 }, else: { items: { type: "object", additionalProperties: false, required: ["from"], properties: { from: { type: "string", minLength: 1, maxLength: 64 }, to: { type: "string", minLength: 1, maxLength: 64 }, ageOffTo: { type: "string", minLength: 1, maxLength: 64 }, reason: { type: "integer", minimum: 0, maximum: 99 }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } }, zipCodes: { type: "array", minItems: 1, maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" } } } } } } } } };
-function validate1117(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1126(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13262,20 +13743,20 @@ function validate1117(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1117.errors = vErrors;
+  validate1126.errors = vErrors;
   return errors === 0;
 }
-function validate1116(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1125(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1117(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1117.errors : append(vErrors, validate1117.errors);
+  if (!validate1126(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1126.errors : append(vErrors, validate1126.errors);
     errors = vErrors.length;
   }
-  validate1116.errors = vErrors;
+  validate1125.errors = vErrors;
   return errors === 0;
 }
-var checkMarketPositions = validate1119;
+var checkMarketPositions = validate1128;
 var schema264 = { type: "object", additionalProperties: false, required: ["state", "planYear", "market", "age", "ratingAreas", "assumptions", "items"], properties: { state: { type: "string" }, planYear: { type: "integer", format: "int32" }, market: { type: "string", enum: ["individual", "small-group"] }, quarter: { type: "integer", format: "int32" }, age: { type: "integer", format: "int32" }, ratingAreas: { type: "array", items: { type: "object", additionalProperties: false, required: ["ratingArea", "counties", "benchmarks"], properties: { ratingArea: { type: "integer", format: "int32" }, counties: { type: "array", items: { $ref: "#/$defs/County" } }, benchmarks: { type: "array", items: { type: "object", additionalProperties: false, required: ["counties"], properties: { counties: { type: "array", items: { $ref: "#/$defs/County" } }, premium: { $ref: "#/$defs/Dollars" }, reason: { $ref: "#/$defs/NoBenchmarkReason" }, objectId: { type: "string" } } } } } } }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, items: { type: "array", items: { type: "object", additionalProperties: false, required: ["objectId", "positions"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, variant: { type: "string" }, positions: { type: "array", items: { $ref: "#/$defs/AreaPosition" } } } } } } };
 var schema268 = { type: "string", enum: ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] };
 var schema271 = { type: "object", additionalProperties: false, required: ["ratingArea", "countyCount", "isWholeArea"], properties: { ratingArea: { type: "integer", format: "int32" }, countyCount: { type: "integer", format: "int32" }, isWholeArea: { type: "boolean" }, premium: { $ref: "#/$defs/Dollars" }, noPremium: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] }, rank: { type: "integer", format: "int32" }, rankedCount: { type: "integer", format: "int32" }, unpricedCount: { type: "integer", format: "int32" }, aboveLowest: { $ref: "#/$defs/Dollars" }, aboveBenchmark: { type: "object", additionalProperties: false, required: ["min", "max"], properties: { min: { type: "number" }, max: { type: "number" } } }, noBenchmark: { $ref: "#/$defs/NoBenchmarkReason" }, previous: { type: "array", items: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, change: { type: "number" }, changePercent: { type: "number" } } } } } };
@@ -13715,7 +14196,7 @@ function validate138(data, { instancePath = "", parentData, parentDataProperty, 
   validate138.errors = vErrors;
   return errors === 0;
 }
-function validate1120(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1129(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -14362,22 +14843,22 @@ function validate1120(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1120.errors = vErrors;
+  validate1129.errors = vErrors;
   return errors === 0;
 }
-function validate1119(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1128(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1120(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1120.errors : append(vErrors, validate1120.errors);
+  if (!validate1129(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1129.errors : append(vErrors, validate1129.errors);
     errors = vErrors.length;
   }
-  validate1119.errors = vErrors;
+  validate1128.errors = vErrors;
   return errors === 0;
 }
-var checkMergePatch = validate1124;
+var checkMergePatch = validate1133;
 var schema207 = { type: "object", additionalProperties: true, properties: { planType: { type: ["string", "null"] }, creationDate: { type: ["string", "null"] }, planName: { type: ["string", "null"] }, issuer: { type: ["string", "null"] }, planYear: { type: ["integer", "null"] }, validFrom: { type: ["string", "null"] }, validTo: { type: ["string", "null"] }, state: { type: ["string", "null"] }, market: { type: ["string", "null"] }, metalLevel: { type: ["string", "null"] }, documents: { type: ["object", "null"], additionalProperties: { type: ["string", "null"] } }, attributes: { type: ["object", "null"], additionalProperties: { type: ["string", "null"] } }, premiums: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } }, ehbShare: { type: ["number", "null"] }, offeredTo: { type: ["string", "null"] }, birthCost: { type: ["number", "null"] }, diabetesCost: { type: ["number", "null"] }, fractureCost: { type: ["number", "null"] }, planCostShares: { type: ["object", "null"], additionalProperties: true }, linkedPlanServices: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } }, benefits: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } } } };
-function validate1124(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1133(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -14859,11 +15340,11 @@ function validate1124(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1124.errors = vErrors;
+  validate1133.errors = vErrors;
   return errors === 0;
 }
-var checkMetrics = validate1125;
-function validate1125(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMetrics = validate1134;
+function validate1134(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -14875,11 +15356,11 @@ function validate1125(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1125.errors = vErrors;
+  validate1134.errors = vErrors;
   return errors === 0;
 }
-var checkMonthlyPrice = validate1126;
-function validate1126(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMonthlyPrice = validate1135;
+function validate1135(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -14910,11 +15391,11 @@ function validate1126(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1126.errors = vErrors;
+  validate1135.errors = vErrors;
   return errors === 0;
 }
-var checkNextLink = validate1066;
-function validate1066(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkNextLink = validate1075;
+function validate1075(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -14926,11 +15407,11 @@ function validate1066(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1066.errors = vErrors;
+  validate1075.errors = vErrors;
   return errors === 0;
 }
-var checkObjectId = validate1127;
-function validate1127(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkObjectId = validate1136;
+function validate1136(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -14970,11 +15451,11 @@ function validate1127(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1127.errors = vErrors;
+  validate1136.errors = vErrors;
   return errors === 0;
 }
-var checkOrg = validate1128;
-function validate1128(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkOrg = validate1137;
+function validate1137(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -15014,14 +15495,14 @@ function validate1128(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1128.errors = vErrors;
+  validate1137.errors = vErrors;
   return errors === 0;
 }
-var checkPipeline = validate1129;
-var schema567 = { type: "object", additionalProperties: false, required: ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], properties: { observedAt: { type: "string", format: "date-time" }, store: { type: "object", additionalProperties: false, properties: { id: { type: "string" }, refusal: { type: "string" } } }, generation: { type: "string" }, search: { $ref: "#/$defs/Backlog" }, history: { $ref: "#/$defs/Backlog" }, stream: { type: "object", additionalProperties: false, required: ["entries", "bytes", "limitBytes"], properties: { entries: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, oldestAt: { type: "string", format: "date-time" }, newestAt: { type: "string", format: "date-time" } } }, memory: { type: "object", additionalProperties: false, required: ["usedBytes", "warnings"], properties: { usedBytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, warnings: { type: "array", items: { type: "string" } } } }, durability: { type: "object", additionalProperties: false, required: ["evictionPolicy", "appendOnly", "warnings"], properties: { evictionPolicy: { type: "string" }, appendOnly: { type: "boolean" }, fsync: { type: "string" }, replicas: { type: "object", additionalProperties: false, required: ["required", "known"], properties: { required: { type: "integer", minimum: 0 }, known: { type: "integer", minimum: 0 } } }, warnings: { type: "array", items: { type: "string" } } } }, clock: { type: "object", additionalProperties: false, required: ["offsetSeconds", "warnings"], properties: { offsetSeconds: { type: "number" }, warnings: { type: "array", items: { type: "string" } } } }, settings: { type: "object", additionalProperties: false, required: ["warnings"], properties: { warnings: { type: "array", items: { type: "string" } } } }, rebuild: { type: "object", additionalProperties: false, required: ["rebuildId", "state", "plans", "rejected"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejected: { type: "integer", minimum: 0 } } }, relay: { type: "object", additionalProperties: false, properties: { waiting: { type: "integer", minimum: 0 }, oldestAt: { type: "string", format: "date-time" }, oldestAgeSeconds: { type: "number", minimum: 0 } } }, broker: { type: "object", additionalProperties: false, required: ["observedAt", "queues", "deadLetters"], properties: { observedAt: { type: "string", format: "date-time" }, queues: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "messages"], properties: { name: { type: "string" }, messages: { type: "integer", minimum: 0 } } } }, deadLetters: { type: "integer", minimum: 0 } } }, deadLetters: { type: "object", additionalProperties: false, required: ["stored", "bytes", "redriving"], properties: { stored: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, redriving: { type: "integer", minimum: 0 } } }, pauses: { type: "array", items: { type: "object", additionalProperties: false, required: ["process", "part", "reason", "since", "seenAt"], properties: { process: { type: "string" }, part: { type: "string" }, reason: { type: "string" }, since: { type: "string", format: "date-time" }, seenAt: { type: "string", format: "date-time" } } } }, historyLost: { type: "object", additionalProperties: false, required: ["foundAt", "before"], properties: { foundAt: { type: "string", format: "date-time" }, before: { type: "string", format: "date-time" } } }, drift: { type: "object", additionalProperties: false, required: ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], properties: { observedAt: { type: "string", format: "date-time" }, buckets: { type: "integer", minimum: 0 }, plans: { type: "integer", minimum: 0 }, documents: { type: "integer", minimum: 0 }, behind: { type: "integer", minimum: 0 }, repairs: { type: "integer", minimum: 0 } } } } };
-var schema571 = { type: "string", enum: ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
-var pattern155 = new RegExp("^[0-9]{1,16}$", "u");
-function validate1130(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPipeline = validate1138;
+var schema571 = { type: "object", additionalProperties: false, required: ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], properties: { observedAt: { type: "string", format: "date-time" }, store: { type: "object", additionalProperties: false, properties: { id: { type: "string" }, refusal: { type: "string" } } }, generation: { type: "string" }, search: { $ref: "#/$defs/Backlog" }, history: { $ref: "#/$defs/Backlog" }, stream: { type: "object", additionalProperties: false, required: ["entries", "bytes", "limitBytes"], properties: { entries: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, oldestAt: { type: "string", format: "date-time" }, newestAt: { type: "string", format: "date-time" } } }, memory: { type: "object", additionalProperties: false, required: ["usedBytes", "warnings"], properties: { usedBytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, warnings: { type: "array", items: { type: "string" } } } }, durability: { type: "object", additionalProperties: false, required: ["evictionPolicy", "appendOnly", "warnings"], properties: { evictionPolicy: { type: "string" }, appendOnly: { type: "boolean" }, fsync: { type: "string" }, replicas: { type: "object", additionalProperties: false, required: ["required", "known"], properties: { required: { type: "integer", minimum: 0 }, known: { type: "integer", minimum: 0 } } }, warnings: { type: "array", items: { type: "string" } } } }, clock: { type: "object", additionalProperties: false, required: ["offsetSeconds", "warnings"], properties: { offsetSeconds: { type: "number" }, warnings: { type: "array", items: { type: "string" } } } }, settings: { type: "object", additionalProperties: false, required: ["warnings"], properties: { warnings: { type: "array", items: { type: "string" } } } }, rebuild: { type: "object", additionalProperties: false, required: ["rebuildId", "state", "plans", "rejected"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejected: { type: "integer", minimum: 0 } } }, relay: { type: "object", additionalProperties: false, properties: { waiting: { type: "integer", minimum: 0 }, oldestAt: { type: "string", format: "date-time" }, oldestAgeSeconds: { type: "number", minimum: 0 } } }, broker: { type: "object", additionalProperties: false, required: ["observedAt", "queues", "deadLetters"], properties: { observedAt: { type: "string", format: "date-time" }, queues: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "messages"], properties: { name: { type: "string" }, messages: { type: "integer", minimum: 0 } } } }, deadLetters: { type: "integer", minimum: 0 } } }, deadLetters: { type: "object", additionalProperties: false, required: ["stored", "bytes", "redriving"], properties: { stored: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, redriving: { type: "integer", minimum: 0 } } }, pauses: { type: "array", items: { type: "object", additionalProperties: false, required: ["process", "part", "reason", "since", "seenAt"], properties: { process: { type: "string" }, part: { type: "string" }, reason: { type: "string" }, since: { type: "string", format: "date-time" }, seenAt: { type: "string", format: "date-time" } } } }, historyLost: { type: "object", additionalProperties: false, required: ["foundAt", "before"], properties: { foundAt: { type: "string", format: "date-time" }, before: { type: "string", format: "date-time" } } }, drift: { type: "object", additionalProperties: false, required: ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], properties: { observedAt: { type: "string", format: "date-time" }, buckets: { type: "integer", minimum: 0 }, plans: { type: "integer", minimum: 0 }, documents: { type: "integer", minimum: 0 }, behind: { type: "integer", minimum: 0 }, repairs: { type: "integer", minimum: 0 } } } } };
+var schema575 = { type: "string", enum: ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
+var pattern156 = new RegExp("^[0-9]{1,16}$", "u");
+function validate1139(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15134,7 +15615,7 @@ function validate1130(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema567.properties, key0)) {
+      if (!func3.call(schema571.properties, key0)) {
         const err12 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["observedAt", "store", "generation", "search", "history", "stream", "memory", "durability", "clock", "settings", "rebuild", "relay", "broker", "deadLetters", "pauses", "historyLost", "drift"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err12];
@@ -16151,7 +16632,7 @@ function validate1130(data, { instancePath = "", parentData, parentDataProperty,
         if (data42.rebuildId !== undefined && func3.call(data42, "rebuildId")) {
           let data43 = data42.rebuildId;
           if (typeof data43 === "string") {
-            if (!pattern155.test(data43)) {
+            if (!pattern156.test(data43)) {
               const err104 = { instancePath: instancePath + "/rebuild/rebuildId", schemaPath: "#/$defs/RebuildId/pattern", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' };
               if (vErrors === null) {
                 vErrors = [err104];
@@ -16182,7 +16663,7 @@ function validate1130(data, { instancePath = "", parentData, parentDataProperty,
             errors++;
           }
           if (!(data44 === "wanted" || data44 === "filling" || data44 === "auditing" || data44 === "swapping" || data44 === "abandoning" || data44 === "ended")) {
-            const err107 = { instancePath: instancePath + "/rebuild/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema571.enum }, message: "must be equal to one of the allowed values" };
+            const err107 = { instancePath: instancePath + "/rebuild/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema575.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err107];
             } else {
@@ -17179,21 +17660,21 @@ function validate1130(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1130.errors = vErrors;
+  validate1139.errors = vErrors;
   return errors === 0;
 }
-function validate1129(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1138(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1130(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1130.errors : append(vErrors, validate1130.errors);
+  if (!validate1139(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1139.errors : append(vErrors, validate1139.errors);
     errors = vErrors.length;
   }
-  validate1129.errors = vErrors;
+  validate1138.errors = vErrors;
   return errors === 0;
 }
-var checkPlaces = validate1132;
-function validate230(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlaces = validate1141;
+function validate238(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17422,10 +17903,10 @@ function validate230(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate230.errors = vErrors;
+  validate238.errors = vErrors;
   return errors === 0;
 }
-function validate1133(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1142(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17479,8 +17960,8 @@ function validate1133(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate230(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate230.errors : append(vErrors, validate230.errors);
+            if (!validate238(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate238.errors : append(vErrors, validate238.errors);
               errors = vErrors.length;
             }
           }
@@ -17526,21 +18007,21 @@ function validate1133(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1133.errors = vErrors;
+  validate1142.errors = vErrors;
   return errors === 0;
 }
-function validate1132(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1141(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1133(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1133.errors : append(vErrors, validate1133.errors);
+  if (!validate1142(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1142.errors : append(vErrors, validate1142.errors);
     errors = vErrors.length;
   }
-  validate1132.errors = vErrors;
+  validate1141.errors = vErrors;
   return errors === 0;
 }
-var checkPlan = validate1136;
-function validate1137(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlan = validate1145;
+function validate1146(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -18690,21 +19171,21 @@ function validate1137(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1137.errors = vErrors;
+  validate1146.errors = vErrors;
   return errors === 0;
 }
-function validate1136(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1145(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1137(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1137.errors : append(vErrors, validate1137.errors);
+  if (!validate1146(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1146.errors : append(vErrors, validate1146.errors);
     errors = vErrors.length;
   }
-  validate1136.errors = vErrors;
+  validate1145.errors = vErrors;
   return errors === 0;
 }
-var checkPlanMerge = validate1143;
-function validate1143(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanMerge = validate1152;
+function validate1152(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {} else {
@@ -18716,11 +19197,11 @@ function validate1143(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1143.errors = vErrors;
+  validate1152.errors = vErrors;
   return errors === 0;
 }
-var checkPlanObject = validate1144;
-function validate1145(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanObject = validate1153;
+function validate1154(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -18798,22 +19279,22 @@ function validate1145(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
   }
-  validate1145.errors = vErrors;
+  validate1154.errors = vErrors;
   return errors === 0;
 }
-function validate1144(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1153(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1145(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1145.errors : append(vErrors, validate1145.errors);
+  if (!validate1154(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1154.errors : append(vErrors, validate1154.errors);
     errors = vErrors.length;
   }
-  validate1144.errors = vErrors;
+  validate1153.errors = vErrors;
   return errors === 0;
 }
-var checkPlanPage = validate1152;
-var schema474 = { type: "object", additionalProperties: false, required: ["objectId", "_org", "planType", "creationDate", "revision", "etag"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, planType: { type: "string" }, creationDate: { $ref: "#/$defs/CalendarDate" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, planName: { type: "string" }, issuer: { type: "string" }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, state: { type: "string" }, metalLevel: { type: "string" }, deductible: { $ref: "#/$defs/Amount" }, outOfPocketLimit: { $ref: "#/$defs/Amount" }, serviceCopay: { $ref: "#/$defs/Amount" }, coinsurance: { $ref: "#/$defs/Coinsurance" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, premium: { $ref: "#/$defs/Amount" }, yearWithoutCare: { $ref: "#/$defs/Amount" }, yearWithDiabetes: { $ref: "#/$defs/Amount" }, yearAtMost: { $ref: "#/$defs/Amount" }, plan: { $ref: "#/$defs/Plan" }, highlights: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "string" } } } } };
-function validate222(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanPage = validate1161;
+var schema478 = { type: "object", additionalProperties: false, required: ["objectId", "_org", "planType", "creationDate", "revision", "etag"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, planType: { type: "string" }, creationDate: { $ref: "#/$defs/CalendarDate" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, planName: { type: "string" }, issuer: { type: "string" }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, state: { type: "string" }, metalLevel: { type: "string" }, deductible: { $ref: "#/$defs/Amount" }, outOfPocketLimit: { $ref: "#/$defs/Amount" }, serviceCopay: { $ref: "#/$defs/Amount" }, coinsurance: { $ref: "#/$defs/Coinsurance" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, premium: { $ref: "#/$defs/Amount" }, yearWithoutCare: { $ref: "#/$defs/Amount" }, yearWithDiabetes: { $ref: "#/$defs/Amount" }, yearAtMost: { $ref: "#/$defs/Amount" }, plan: { $ref: "#/$defs/Plan" }, highlights: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "string" } } } } };
+function validate230(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -18872,7 +19353,7 @@ function validate222(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema474.properties, key0)) {
+      if (!func3.call(schema478.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "_org", "planType", "creationDate", "revision", "etag", "planName", "issuer", "planYear", "state", "metalLevel", "deductible", "outOfPocketLimit", "serviceCopay", "coinsurance", "deductibleApplies", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost", "plan", "highlights"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -19509,10 +19990,10 @@ function validate222(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate222.errors = vErrors;
+  validate230.errors = vErrors;
   return errors === 0;
 }
-function validate1153(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1162(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19566,8 +20047,8 @@ function validate1153(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate222(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate222.errors : append(vErrors, validate222.errors);
+            if (!validate230(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate230.errors : append(vErrors, validate230.errors);
               errors = vErrors.length;
             }
           }
@@ -20583,21 +21064,21 @@ function validate1153(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1153.errors = vErrors;
+  validate1162.errors = vErrors;
   return errors === 0;
 }
-function validate1152(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1161(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1153(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1153.errors : append(vErrors, validate1153.errors);
+  if (!validate1162(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1162.errors : append(vErrors, validate1162.errors);
     errors = vErrors.length;
   }
-  validate1152.errors = vErrors;
+  validate1161.errors = vErrors;
   return errors === 0;
 }
-var checkPosition = validate1156;
-function validate1156(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPosition = validate1165;
+function validate1165(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -20619,11 +21100,11 @@ function validate1156(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1156.errors = vErrors;
+  validate1165.errors = vErrors;
   return errors === 0;
 }
-var checkPrefer = validate1067;
-function validate1067(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPrefer = validate1076;
+function validate1076(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -20645,10 +21126,10 @@ function validate1067(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1067.errors = vErrors;
+  validate1076.errors = vErrors;
   return errors === 0;
 }
-var checkProblem = validate1157;
+var checkProblem = validate1166;
 var formats0 = require_formats().fullFormats.uri;
 function validate97(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -20757,7 +21238,7 @@ function validate97(data, { instancePath = "", parentData, parentDataProperty, r
   validate97.errors = vErrors;
   return errors === 0;
 }
-function validate1158(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1167(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21071,20 +21552,20 @@ function validate1158(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1158.errors = vErrors;
+  validate1167.errors = vErrors;
   return errors === 0;
 }
-function validate1157(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1166(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1158(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1158.errors : append(vErrors, validate1158.errors);
+  if (!validate1167(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1167.errors : append(vErrors, validate1167.errors);
     errors = vErrors.length;
   }
-  validate1157.errors = vErrors;
+  validate1166.errors = vErrors;
   return errors === 0;
 }
-var checkQuote = validate1161;
+var checkQuote = validate1170;
 var schema334 = { type: "object", additionalProperties: false, required: ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], properties: { planYear: { type: "integer", format: "int32" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, state: { type: "string" }, needsZipCode: { type: "boolean" }, subsidy: { $ref: "#/$defs/Subsidy" }, people: { type: "array", items: { type: "object", additionalProperties: false, required: ["program", "isQuoted"], properties: { program: { $ref: "#/$defs/Program" }, isQuoted: { type: "boolean" } } } }, familyTier: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/QuoteItem" } }, total: { type: "integer", format: "int32" }, picks: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "object", additionalProperties: false, required: ["lowest", "item"], properties: { lowest: { type: "array", items: { type: "string", enum: ["yearlyCost", "netPremium", "worstCase"] } }, item: { $ref: "#/$defs/QuoteItem" } } } } }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, leftOutTotal: { type: "integer", format: "int32" }, facets: { type: "object", additionalProperties: false, required: ["metalLevel", "planType", "issuer", "features"], properties: { metalLevel: { $ref: "#/$defs/FacetValues" }, planType: { $ref: "#/$defs/FacetValues" }, issuer: { $ref: "#/$defs/FacetValues" }, features: { $ref: "#/$defs/FacetValues" } } }, careYears: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "label", "care"], properties: { name: { type: "string" }, label: { type: "string" }, care: { type: "array", items: { $ref: "#/$defs/Care" } } } } }, defaultPrices: { type: "array", items: { type: "object", additionalProperties: false, required: ["service", "name", "price"], properties: { service: { type: "string" }, name: { type: "string" }, price: { $ref: "#/$defs/Dollars" } } } }, renewal: { $ref: "#/$defs/Renewal" }, previousPlans: { type: "array", items: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" } } } }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
 var schema290 = { type: "string", enum: ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
 var schema336 = { type: "object", additionalProperties: false, required: ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], properties: { status: { type: "string", enum: ["estimated", "income-too-low", "income-too-high", "other-program", "unknown-year", "unknown-state", "no-benchmark", "not-eligible"] }, reason: { $ref: "#/$defs/NoBenchmarkReason" }, detail: { type: "string" }, credit: { $ref: "#/$defs/Dollars" }, benchmark: { $ref: "#/$defs/Dollars" }, benchmarkPlan: { type: "string" }, silverPlanCount: { type: "integer", format: "int32" }, issuerCount: { type: "integer", format: "int32" }, povertyLine: { $ref: "#/$defs/Dollars" }, povertyPercent: { type: "integer", format: "int32" }, incomeLimit: { $ref: "#/$defs/Dollars" }, applicablePercentage: { type: "number" }, yearlyContribution: { $ref: "#/$defs/Dollars" }, monthlyContribution: { $ref: "#/$defs/Dollars" }, silverVariant: { type: "string" }, silverVariantLabel: { type: "string" }, steps: { type: "array", items: { type: "object", additionalProperties: false, required: ["code", "text", "source"], properties: { code: { type: "string" }, text: { type: "string" }, values: { $ref: "#/$defs/TextValues" }, source: { type: "string" } } } } } };
@@ -21582,7 +22063,7 @@ function validate174(data, { instancePath = "", parentData, parentDataProperty, 
   validate174.errors = vErrors;
   return errors === 0;
 }
-var schema346 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "credit", "netPremium", "isStandardized", "hasAdultDental"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, variant: { type: "string" }, variantLabel: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, careCost: { $ref: "#/$defs/Dollars" }, careCostParts: { type: "object", additionalProperties: false, required: ["deductible", "copay", "coinsurance", "notCovered"], properties: { deductible: { $ref: "#/$defs/Dollars" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { $ref: "#/$defs/Dollars" }, notCovered: { $ref: "#/$defs/Dollars" } } }, yearlyCost: { $ref: "#/$defs/Dollars" }, worstCase: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, deductiblePerPerson: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, drugDeductiblePerPerson: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, outOfPocketLimitPerPerson: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, needsReferral: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, services: { type: "array", items: { type: "object", additionalProperties: false, required: ["service"], properties: { service: { type: "string" }, covered: { type: "boolean" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { type: "number" }, per: { $ref: "#/$defs/Per" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, text: { type: "string" }, limit: { type: "object", additionalProperties: false, required: ["quantity", "unit", "period"], properties: { quantity: { type: "number" }, unit: { type: "string" }, period: { type: "string" } } }, freeVisits: { type: "integer", format: "int32" }, copayVisits: { type: "integer", format: "int32" }, maxCopayDays: { type: "integer", format: "int32" }, maxCoinsurance: { $ref: "#/$defs/Dollars" }, isExcludedFromOutOfPocketLimit: { type: "boolean" } } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
+var schema346 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "credit", "netPremium", "isStandardized", "hasAdultDental"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, variant: { type: "string" }, variantLabel: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, careCost: { $ref: "#/$defs/Dollars" }, careCostParts: { type: "object", additionalProperties: false, required: ["deductible", "copay", "coinsurance", "notCovered"], properties: { deductible: { $ref: "#/$defs/Dollars" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { $ref: "#/$defs/Dollars" }, notCovered: { $ref: "#/$defs/Dollars" } } }, yearlyCost: { $ref: "#/$defs/Dollars" }, worstCase: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, deductiblePerPerson: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, drugDeductiblePerPerson: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, outOfPocketLimitPerPerson: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, needsReferral: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, services: { $ref: "#/$defs/QuotedServices" }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
 function validate176(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -22309,374 +22790,37 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.services !== undefined && func3.call(data, "services")) {
-      let data31 = data.services;
-      if (Array.isArray(data31)) {
-        const len0 = data31.length;
-        for (let i0 = 0;i0 < len0; i0++) {
-          let data32 = data31[i0];
-          if (data32 && typeof data32 == "object" && !Array.isArray(data32)) {
-            if (data32.service === undefined || !func3.call(data32, "service")) {
-              const err68 = { instancePath: instancePath + "/services/" + i0, schemaPath: "#/properties/services/items/required", keyword: "required", params: { missingProperty: "service" }, message: "must have required property '" + "service" + "'" };
-              if (vErrors === null) {
-                vErrors = [err68];
-              } else {
-                vErrors.push(err68);
-              }
-              errors++;
-            }
-            for (const key4 of Object.keys(data32)) {
-              if (!func3.call(schema346.properties.services.items.properties, key4)) {
-                const err69 = { instancePath: instancePath + "/services/" + i0, schemaPath: "#/properties/services/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key4, allowed: ["service", "covered", "copay", "coinsurance", "per", "deductibleApplies", "text", "limit", "freeVisits", "copayVisits", "maxCopayDays", "maxCoinsurance", "isExcludedFromOutOfPocketLimit"] }, message: "must NOT have additional properties" };
-                if (vErrors === null) {
-                  vErrors = [err69];
-                } else {
-                  vErrors.push(err69);
-                }
-                errors++;
-              }
-            }
-            if (data32.service !== undefined && func3.call(data32, "service")) {
-              if (typeof data32.service !== "string") {
-                const err70 = { instancePath: instancePath + "/services/" + i0 + "/service", schemaPath: "#/properties/services/items/properties/service/type", keyword: "type", params: { type: "string" }, message: "must be string" };
-                if (vErrors === null) {
-                  vErrors = [err70];
-                } else {
-                  vErrors.push(err70);
-                }
-                errors++;
-              }
-            }
-            if (data32.covered !== undefined && func3.call(data32, "covered")) {
-              if (typeof data32.covered !== "boolean") {
-                const err71 = { instancePath: instancePath + "/services/" + i0 + "/covered", schemaPath: "#/properties/services/items/properties/covered/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
-                if (vErrors === null) {
-                  vErrors = [err71];
-                } else {
-                  vErrors.push(err71);
-                }
-                errors++;
-              }
-            }
-            if (data32.copay !== undefined && func3.call(data32, "copay")) {
-              let data35 = data32.copay;
-              if (typeof data35 == "number" && isFinite(data35)) {
-                if (data35 < 0 || isNaN(data35)) {
-                  const err72 = { instancePath: instancePath + "/services/" + i0 + "/copay", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
-                  if (vErrors === null) {
-                    vErrors = [err72];
-                  } else {
-                    vErrors.push(err72);
-                  }
-                  errors++;
-                }
-              } else {
-                const err73 = { instancePath: instancePath + "/services/" + i0 + "/copay", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
-                if (vErrors === null) {
-                  vErrors = [err73];
-                } else {
-                  vErrors.push(err73);
-                }
-                errors++;
-              }
-            }
-            if (data32.coinsurance !== undefined && func3.call(data32, "coinsurance")) {
-              let data36 = data32.coinsurance;
-              if (!(typeof data36 == "number" && isFinite(data36))) {
-                const err74 = { instancePath: instancePath + "/services/" + i0 + "/coinsurance", schemaPath: "#/properties/services/items/properties/coinsurance/type", keyword: "type", params: { type: "number" }, message: "must be number" };
-                if (vErrors === null) {
-                  vErrors = [err74];
-                } else {
-                  vErrors.push(err74);
-                }
-                errors++;
-              }
-            }
-            if (data32.per !== undefined && func3.call(data32, "per")) {
-              let data37 = data32.per;
-              if (typeof data37 !== "string") {
-                const err75 = { instancePath: instancePath + "/services/" + i0 + "/per", schemaPath: "#/$defs/Per/type", keyword: "type", params: { type: "string" }, message: "must be string" };
-                if (vErrors === null) {
-                  vErrors = [err75];
-                } else {
-                  vErrors.push(err75);
-                }
-                errors++;
-              }
-              if (!(data37 === "visit" || data37 === "day" || data37 === "stay" || data37 === "prescription")) {
-                const err76 = { instancePath: instancePath + "/services/" + i0 + "/per", schemaPath: "#/$defs/Per/enum", keyword: "enum", params: { allowedValues: schema81.enum }, message: "must be equal to one of the allowed values" };
-                if (vErrors === null) {
-                  vErrors = [err76];
-                } else {
-                  vErrors.push(err76);
-                }
-                errors++;
-              }
-            }
-            if (data32.deductibleApplies !== undefined && func3.call(data32, "deductibleApplies")) {
-              let data38 = data32.deductibleApplies;
-              if (typeof data38 !== "string") {
-                const err77 = { instancePath: instancePath + "/services/" + i0 + "/deductibleApplies", schemaPath: "#/$defs/DeductibleApplies/type", keyword: "type", params: { type: "string" }, message: "must be string" };
-                if (vErrors === null) {
-                  vErrors = [err77];
-                } else {
-                  vErrors.push(err77);
-                }
-                errors++;
-              }
-              if (!(data38 === "no" || data38 === "first" || data38 === "also")) {
-                const err78 = { instancePath: instancePath + "/services/" + i0 + "/deductibleApplies", schemaPath: "#/$defs/DeductibleApplies/enum", keyword: "enum", params: { allowedValues: schema82.enum }, message: "must be equal to one of the allowed values" };
-                if (vErrors === null) {
-                  vErrors = [err78];
-                } else {
-                  vErrors.push(err78);
-                }
-                errors++;
-              }
-            }
-            if (data32.text !== undefined && func3.call(data32, "text")) {
-              if (typeof data32.text !== "string") {
-                const err79 = { instancePath: instancePath + "/services/" + i0 + "/text", schemaPath: "#/properties/services/items/properties/text/type", keyword: "type", params: { type: "string" }, message: "must be string" };
-                if (vErrors === null) {
-                  vErrors = [err79];
-                } else {
-                  vErrors.push(err79);
-                }
-                errors++;
-              }
-            }
-            if (data32.limit !== undefined && func3.call(data32, "limit")) {
-              let data40 = data32.limit;
-              if (data40 && typeof data40 == "object" && !Array.isArray(data40)) {
-                if (data40.quantity === undefined || !func3.call(data40, "quantity")) {
-                  const err80 = { instancePath: instancePath + "/services/" + i0 + "/limit", schemaPath: "#/properties/services/items/properties/limit/required", keyword: "required", params: { missingProperty: "quantity" }, message: "must have required property '" + "quantity" + "'" };
-                  if (vErrors === null) {
-                    vErrors = [err80];
-                  } else {
-                    vErrors.push(err80);
-                  }
-                  errors++;
-                }
-                if (data40.unit === undefined || !func3.call(data40, "unit")) {
-                  const err81 = { instancePath: instancePath + "/services/" + i0 + "/limit", schemaPath: "#/properties/services/items/properties/limit/required", keyword: "required", params: { missingProperty: "unit" }, message: "must have required property '" + "unit" + "'" };
-                  if (vErrors === null) {
-                    vErrors = [err81];
-                  } else {
-                    vErrors.push(err81);
-                  }
-                  errors++;
-                }
-                if (data40.period === undefined || !func3.call(data40, "period")) {
-                  const err82 = { instancePath: instancePath + "/services/" + i0 + "/limit", schemaPath: "#/properties/services/items/properties/limit/required", keyword: "required", params: { missingProperty: "period" }, message: "must have required property '" + "period" + "'" };
-                  if (vErrors === null) {
-                    vErrors = [err82];
-                  } else {
-                    vErrors.push(err82);
-                  }
-                  errors++;
-                }
-                for (const key5 of Object.keys(data40)) {
-                  if (!(key5 === "quantity" || key5 === "unit" || key5 === "period")) {
-                    const err83 = { instancePath: instancePath + "/services/" + i0 + "/limit", schemaPath: "#/properties/services/items/properties/limit/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key5, allowed: ["quantity", "unit", "period"] }, message: "must NOT have additional properties" };
-                    if (vErrors === null) {
-                      vErrors = [err83];
-                    } else {
-                      vErrors.push(err83);
-                    }
-                    errors++;
-                  }
-                }
-                if (data40.quantity !== undefined && func3.call(data40, "quantity")) {
-                  let data41 = data40.quantity;
-                  if (!(typeof data41 == "number" && isFinite(data41))) {
-                    const err84 = { instancePath: instancePath + "/services/" + i0 + "/limit/quantity", schemaPath: "#/properties/services/items/properties/limit/properties/quantity/type", keyword: "type", params: { type: "number" }, message: "must be number" };
-                    if (vErrors === null) {
-                      vErrors = [err84];
-                    } else {
-                      vErrors.push(err84);
-                    }
-                    errors++;
-                  }
-                }
-                if (data40.unit !== undefined && func3.call(data40, "unit")) {
-                  if (typeof data40.unit !== "string") {
-                    const err85 = { instancePath: instancePath + "/services/" + i0 + "/limit/unit", schemaPath: "#/properties/services/items/properties/limit/properties/unit/type", keyword: "type", params: { type: "string" }, message: "must be string" };
-                    if (vErrors === null) {
-                      vErrors = [err85];
-                    } else {
-                      vErrors.push(err85);
-                    }
-                    errors++;
-                  }
-                }
-                if (data40.period !== undefined && func3.call(data40, "period")) {
-                  if (typeof data40.period !== "string") {
-                    const err86 = { instancePath: instancePath + "/services/" + i0 + "/limit/period", schemaPath: "#/properties/services/items/properties/limit/properties/period/type", keyword: "type", params: { type: "string" }, message: "must be string" };
-                    if (vErrors === null) {
-                      vErrors = [err86];
-                    } else {
-                      vErrors.push(err86);
-                    }
-                    errors++;
-                  }
-                }
-              } else {
-                const err87 = { instancePath: instancePath + "/services/" + i0 + "/limit", schemaPath: "#/properties/services/items/properties/limit/type", keyword: "type", params: { type: "object" }, message: "must be object" };
-                if (vErrors === null) {
-                  vErrors = [err87];
-                } else {
-                  vErrors.push(err87);
-                }
-                errors++;
-              }
-            }
-            if (data32.freeVisits !== undefined && func3.call(data32, "freeVisits")) {
-              let data44 = data32.freeVisits;
-              if (!(typeof data44 == "number" && (!(data44 % 1) && !isNaN(data44)) && isFinite(data44))) {
-                const err88 = { instancePath: instancePath + "/services/" + i0 + "/freeVisits", schemaPath: "#/properties/services/items/properties/freeVisits/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
-                if (vErrors === null) {
-                  vErrors = [err88];
-                } else {
-                  vErrors.push(err88);
-                }
-                errors++;
-              }
-              if (typeof data44 == "number" && isFinite(data44)) {
-                if (!formats24.validate(data44)) {
-                  const err89 = { instancePath: instancePath + "/services/" + i0 + "/freeVisits", schemaPath: "#/properties/services/items/properties/freeVisits/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
-                  if (vErrors === null) {
-                    vErrors = [err89];
-                  } else {
-                    vErrors.push(err89);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data32.copayVisits !== undefined && func3.call(data32, "copayVisits")) {
-              let data45 = data32.copayVisits;
-              if (!(typeof data45 == "number" && (!(data45 % 1) && !isNaN(data45)) && isFinite(data45))) {
-                const err90 = { instancePath: instancePath + "/services/" + i0 + "/copayVisits", schemaPath: "#/properties/services/items/properties/copayVisits/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
-                if (vErrors === null) {
-                  vErrors = [err90];
-                } else {
-                  vErrors.push(err90);
-                }
-                errors++;
-              }
-              if (typeof data45 == "number" && isFinite(data45)) {
-                if (!formats24.validate(data45)) {
-                  const err91 = { instancePath: instancePath + "/services/" + i0 + "/copayVisits", schemaPath: "#/properties/services/items/properties/copayVisits/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
-                  if (vErrors === null) {
-                    vErrors = [err91];
-                  } else {
-                    vErrors.push(err91);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data32.maxCopayDays !== undefined && func3.call(data32, "maxCopayDays")) {
-              let data46 = data32.maxCopayDays;
-              if (!(typeof data46 == "number" && (!(data46 % 1) && !isNaN(data46)) && isFinite(data46))) {
-                const err92 = { instancePath: instancePath + "/services/" + i0 + "/maxCopayDays", schemaPath: "#/properties/services/items/properties/maxCopayDays/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
-                if (vErrors === null) {
-                  vErrors = [err92];
-                } else {
-                  vErrors.push(err92);
-                }
-                errors++;
-              }
-              if (typeof data46 == "number" && isFinite(data46)) {
-                if (!formats24.validate(data46)) {
-                  const err93 = { instancePath: instancePath + "/services/" + i0 + "/maxCopayDays", schemaPath: "#/properties/services/items/properties/maxCopayDays/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
-                  if (vErrors === null) {
-                    vErrors = [err93];
-                  } else {
-                    vErrors.push(err93);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data32.maxCoinsurance !== undefined && func3.call(data32, "maxCoinsurance")) {
-              let data47 = data32.maxCoinsurance;
-              if (typeof data47 == "number" && isFinite(data47)) {
-                if (data47 < 0 || isNaN(data47)) {
-                  const err94 = { instancePath: instancePath + "/services/" + i0 + "/maxCoinsurance", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
-                  if (vErrors === null) {
-                    vErrors = [err94];
-                  } else {
-                    vErrors.push(err94);
-                  }
-                  errors++;
-                }
-              } else {
-                const err95 = { instancePath: instancePath + "/services/" + i0 + "/maxCoinsurance", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
-                if (vErrors === null) {
-                  vErrors = [err95];
-                } else {
-                  vErrors.push(err95);
-                }
-                errors++;
-              }
-            }
-            if (data32.isExcludedFromOutOfPocketLimit !== undefined && func3.call(data32, "isExcludedFromOutOfPocketLimit")) {
-              if (typeof data32.isExcludedFromOutOfPocketLimit !== "boolean") {
-                const err96 = { instancePath: instancePath + "/services/" + i0 + "/isExcludedFromOutOfPocketLimit", schemaPath: "#/properties/services/items/properties/isExcludedFromOutOfPocketLimit/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
-                if (vErrors === null) {
-                  vErrors = [err96];
-                } else {
-                  vErrors.push(err96);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err97 = { instancePath: instancePath + "/services/" + i0, schemaPath: "#/properties/services/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
-            if (vErrors === null) {
-              vErrors = [err97];
-            } else {
-              vErrors.push(err97);
-            }
-            errors++;
-          }
-        }
-      } else {
-        const err98 = { instancePath: instancePath + "/services", schemaPath: "#/properties/services/type", keyword: "type", params: { type: "array" }, message: "must be array" };
-        if (vErrors === null) {
-          vErrors = [err98];
-        } else {
-          vErrors.push(err98);
-        }
-        errors++;
+      if (!validate177(data.services, { instancePath: instancePath + "/services", parentData: data, parentDataProperty: "services", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate177.errors : append(vErrors, validate177.errors);
+        errors = vErrors.length;
       }
     }
     if (data.notes !== undefined && func3.call(data, "notes")) {
-      let data49 = data.notes;
-      if (Array.isArray(data49)) {
-        const len1 = data49.length;
-        for (let i1 = 0;i1 < len1; i1++) {
-          if (!validate136(data49[i1], { instancePath: instancePath + "/notes/" + i1, parentData: data49, parentDataProperty: i1, rootData, dynamicAnchors })) {
+      let data32 = data.notes;
+      if (Array.isArray(data32)) {
+        const len0 = data32.length;
+        for (let i0 = 0;i0 < len0; i0++) {
+          if (!validate136(data32[i0], { instancePath: instancePath + "/notes/" + i0, parentData: data32, parentDataProperty: i0, rootData, dynamicAnchors })) {
             vErrors = vErrors === null ? validate136.errors : append(vErrors, validate136.errors);
             errors = vErrors.length;
           }
         }
       } else {
-        const err99 = { instancePath: instancePath + "/notes", schemaPath: "#/properties/notes/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err68 = { instancePath: instancePath + "/notes", schemaPath: "#/properties/notes/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err99];
+          vErrors = [err68];
         } else {
-          vErrors.push(err99);
+          vErrors.push(err68);
         }
         errors++;
       }
     }
   } else {
-    const err100 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err69 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err100];
+      vErrors = [err69];
     } else {
-      vErrors.push(err100);
+      vErrors.push(err69);
     }
     errors++;
   }
@@ -22845,8 +22989,8 @@ function validate148(data, { instancePath = "", parentData, parentDataProperty, 
   validate148.errors = vErrors;
   return errors === 0;
 }
-var schema373 = { type: "object", additionalProperties: false, required: ["status", "detail", "previous", "notes"], properties: { status: { type: "string", enum: ["same-plan", "other-plan", "other-insurer", "unknown-premium", "ended", "not-stored", "not-offered", "needs-zip-code", "ambiguous"] }, detail: { type: "string" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, previous: { type: "object", additionalProperties: false, required: ["planYear", "objectId"], properties: { planYear: { type: "integer", format: "int32" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, subsidy: { $ref: "#/$defs/Subsidy" } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
-function validate181(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema374 = { type: "object", additionalProperties: false, required: ["status", "detail", "previous", "notes"], properties: { status: { type: "string", enum: ["same-plan", "other-plan", "other-insurer", "unknown-premium", "ended", "not-stored", "not-offered", "needs-zip-code", "ambiguous"] }, detail: { type: "string" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, previous: { type: "object", additionalProperties: false, required: ["planYear", "objectId"], properties: { planYear: { type: "integer", format: "int32" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, subsidy: { $ref: "#/$defs/Subsidy" } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
+function validate183(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22887,7 +23031,7 @@ function validate181(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema373.properties, key0)) {
+      if (!func3.call(schema374.properties, key0)) {
         const err4 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["status", "detail", "objectId", "planName", "issuer", "premium", "credit", "netPremium", "previous", "notes"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err4];
@@ -22909,7 +23053,7 @@ function validate181(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "same-plan" || data0 === "other-plan" || data0 === "other-insurer" || data0 === "unknown-premium" || data0 === "ended" || data0 === "not-stored" || data0 === "not-offered" || data0 === "needs-zip-code" || data0 === "ambiguous")) {
-        const err6 = { instancePath: instancePath + "/status", schemaPath: "#/properties/status/enum", keyword: "enum", params: { allowedValues: schema373.properties.status.enum }, message: "must be equal to one of the allowed values" };
+        const err6 = { instancePath: instancePath + "/status", schemaPath: "#/properties/status/enum", keyword: "enum", params: { allowedValues: schema374.properties.status.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err6];
         } else {
@@ -23227,10 +23371,10 @@ function validate181(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate181.errors = vErrors;
+  validate183.errors = vErrors;
   return errors === 0;
 }
-function validate1162(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1171(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -24752,8 +24896,8 @@ function validate1162(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.renewal !== undefined && func3.call(data, "renewal")) {
-      if (!validate181(data.renewal, { instancePath: instancePath + "/renewal", parentData: data, parentDataProperty: "renewal", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate181.errors : append(vErrors, validate181.errors);
+      if (!validate183(data.renewal, { instancePath: instancePath + "/renewal", parentData: data, parentDataProperty: "renewal", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate183.errors : append(vErrors, validate183.errors);
         errors = vErrors.length;
       }
     }
@@ -24888,20 +25032,20 @@ function validate1162(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1162.errors = vErrors;
+  validate1171.errors = vErrors;
   return errors === 0;
 }
-function validate1161(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1170(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1162(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1162.errors : append(vErrors, validate1162.errors);
+  if (!validate1171(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1171.errors : append(vErrors, validate1171.errors);
     errors = vErrors.length;
   }
-  validate1161.errors = vErrors;
+  validate1170.errors = vErrors;
   return errors === 0;
 }
-var checkQuoteRequest = validate1170;
+var checkQuoteRequest = validate1179;
 var schema285 = { type: "object", additionalProperties: false, required: ["people"], properties: { planYear: { type: "integer", minimum: 1900, maximum: 2999 }, effectiveDate: { $ref: "#/$defs/Day" }, county: { $ref: "#/$defs/County" }, zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, org: { $ref: "#/$defs/Org" }, income: { type: "number", minimum: 0, maximum: 1e8 }, householdSize: { type: "integer", minimum: 1, maximum: 50 }, people: { type: "array", minItems: 1, maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/QuotePerson" } } }, benchmark: { $ref: "#/$defs/MonthlyPrice" }, credit: { $ref: "#/$defs/MonthlyPrice" }, currentPlan: { $ref: "#/$defs/ObjectId" }, previousIncome: { type: "number", minimum: 0, maximum: 1e8 }, hasCatastrophicExemption: { type: "boolean" }, coverage: { type: "string", enum: ["medical", "dental"] }, market: { type: "string", enum: ["individual", "small-group"] }, exchange: { type: "string", enum: ["on", "off", "any"] }, filter: { $ref: "#/$defs/QuoteFilter" }, services: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ServiceCode" } } }, sort: { type: "string", enum: ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit"] }, offset: { type: "integer", minimum: 0, maximum: 1e5 }, limit: { type: "integer", minimum: 0, maximum: 200 }, include: { type: "array", maxItems: 4, if: { minItems: 5 }, else: { items: { type: "string", enum: ["facets", "careYears", "previousPlans", "picks"] } } } } };
 var schema289 = { type: "object", additionalProperties: false, required: ["age"], properties: { age: { type: "integer", minimum: 0, maximum: 120 }, needsCoverage: { type: "boolean" }, isCreditEligible: { type: "boolean" }, isPregnant: { type: "boolean" }, usesTobacco: { type: "boolean" }, isTribalMember: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] }, program: { $ref: "#/$defs/Program" }, careYear: { $ref: "#/$defs/CareYearName" }, care: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { $ref: "#/$defs/Care" } } } } };
 var schema291 = { type: "string", enum: ["low", "medium", "high", "diabetes", "birth"] };
@@ -25159,7 +25303,7 @@ function validate147(data, { instancePath = "", parentData, parentDataProperty, 
   validate147.errors = vErrors;
   return errors === 0;
 }
-function validate1171(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1180(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -25980,22 +26124,22 @@ function validate1171(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1171.errors = vErrors;
+  validate1180.errors = vErrors;
   return errors === 0;
 }
-function validate1170(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1179(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1171(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1171.errors : append(vErrors, validate1171.errors);
+  if (!validate1180(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1180.errors : append(vErrors, validate1180.errors);
     errors = vErrors.length;
   }
-  validate1170.errors = vErrors;
+  validate1179.errors = vErrors;
   return errors === 0;
 }
-var checkRebuild = validate1175;
-var schema580 = { type: "object", additionalProperties: false, required: ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, generation: { type: "string" }, mapping: { type: "string" }, startedBy: { $ref: "#/$defs/Actor" }, requestedAt: { type: "string", format: "date-time" }, beganAt: { type: "string", format: "date-time" }, endedAt: { type: "string", format: "date-time" }, outcome: { type: "string", enum: ["finished", "failed", "abandoned"] }, reason: { type: "string" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejections: { type: "object", additionalProperties: false, required: ["count", "isComplete", "items"], properties: { count: { type: "integer", minimum: 0 }, isComplete: { type: "boolean" }, items: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "revision", "reason"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, reason: { type: "string" } } } } } } } } };
-function validate1176(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRebuild = validate1184;
+var schema584 = { type: "object", additionalProperties: false, required: ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, generation: { type: "string" }, mapping: { type: "string" }, startedBy: { $ref: "#/$defs/Actor" }, requestedAt: { type: "string", format: "date-time" }, beganAt: { type: "string", format: "date-time" }, endedAt: { type: "string", format: "date-time" }, outcome: { type: "string", enum: ["finished", "failed", "abandoned"] }, reason: { type: "string" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejections: { type: "object", additionalProperties: false, required: ["count", "isComplete", "items"], properties: { count: { type: "integer", minimum: 0 }, isComplete: { type: "boolean" }, items: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "revision", "reason"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, reason: { type: "string" } } } } } } } } };
+function validate1185(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -26063,7 +26207,7 @@ function validate1176(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema580.properties, key0)) {
+      if (!func3.call(schema584.properties, key0)) {
         const err7 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["rebuildId", "state", "generation", "mapping", "startedBy", "requestedAt", "beganAt", "endedAt", "outcome", "reason", "plans", "rejections"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err7];
@@ -26076,7 +26220,7 @@ function validate1176(data, { instancePath = "", parentData, parentDataProperty,
     if (data.rebuildId !== undefined && func3.call(data, "rebuildId")) {
       let data0 = data.rebuildId;
       if (typeof data0 === "string") {
-        if (!pattern155.test(data0)) {
+        if (!pattern156.test(data0)) {
           const err8 = { instancePath: instancePath + "/rebuildId", schemaPath: "#/$defs/RebuildId/pattern", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' };
           if (vErrors === null) {
             vErrors = [err8];
@@ -26107,7 +26251,7 @@ function validate1176(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "wanted" || data1 === "filling" || data1 === "auditing" || data1 === "swapping" || data1 === "abandoning" || data1 === "ended")) {
-        const err11 = { instancePath: instancePath + "/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema571.enum }, message: "must be equal to one of the allowed values" };
+        const err11 = { instancePath: instancePath + "/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema575.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -26227,7 +26371,7 @@ function validate1176(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data8 === "finished" || data8 === "failed" || data8 === "abandoned")) {
-        const err22 = { instancePath: instancePath + "/outcome", schemaPath: "#/properties/outcome/enum", keyword: "enum", params: { allowedValues: schema580.properties.outcome.enum }, message: "must be equal to one of the allowed values" };
+        const err22 = { instancePath: instancePath + "/outcome", schemaPath: "#/properties/outcome/enum", keyword: "enum", params: { allowedValues: schema584.properties.outcome.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err22];
         } else {
@@ -26625,25 +26769,25 @@ function validate1176(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1176.errors = vErrors;
+  validate1185.errors = vErrors;
   return errors === 0;
 }
-function validate1175(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1184(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1176(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1176.errors : append(vErrors, validate1176.errors);
+  if (!validate1185(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1185.errors : append(vErrors, validate1185.errors);
     errors = vErrors.length;
   }
-  validate1175.errors = vErrors;
+  validate1184.errors = vErrors;
   return errors === 0;
 }
-var checkRebuildId = validate1178;
-function validate1178(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRebuildId = validate1187;
+function validate1187(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern155.test(data)) {
+    if (!pattern156.test(data)) {
       const err0 = { instancePath, schemaPath: "components#/$defs/RebuildId/pattern", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' };
       if (vErrors === null) {
         vErrors = [err0];
@@ -26661,11 +26805,11 @@ function validate1178(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1178.errors = vErrors;
+  validate1187.errors = vErrors;
   return errors === 0;
 }
-var checkRedriveCount = validate1179;
-function validate1179(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRedriveCount = validate1188;
+function validate1188(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -26721,11 +26865,11 @@ function validate1179(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1179.errors = vErrors;
+  validate1188.errors = vErrors;
   return errors === 0;
 }
-var checkRetryAfter = validate1068;
-function validate1068(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRetryAfter = validate1077;
+function validate1077(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -26748,12 +26892,12 @@ function validate1068(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1068.errors = vErrors;
+  validate1077.errors = vErrors;
   return errors === 0;
 }
-var checkRevision = validate1180;
-var schema529 = { type: "string", enum: ["create", "replace", "patch", "delete", "repair"] };
-function validate1181(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevision = validate1189;
+var schema533 = { type: "string", enum: ["create", "replace", "patch", "delete", "repair"] };
+function validate1190(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -26866,7 +27010,7 @@ function validate1181(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        const err11 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema529.enum }, message: "must be equal to one of the allowed values" };
+        const err11 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema533.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -27033,21 +27177,21 @@ function validate1181(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1181.errors = vErrors;
+  validate1190.errors = vErrors;
   return errors === 0;
 }
-function validate1180(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1189(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1181(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1181.errors : append(vErrors, validate1181.errors);
+  if (!validate1190(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1190.errors : append(vErrors, validate1190.errors);
     errors = vErrors.length;
   }
-  validate1180.errors = vErrors;
+  validate1189.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionNumber = validate1184;
-function validate1184(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionNumber = validate1193;
+function validate1193(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -27079,11 +27223,11 @@ function validate1184(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1184.errors = vErrors;
+  validate1193.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionPage = validate1185;
-function validate243(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionPage = validate1194;
+function validate251(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -27187,7 +27331,7 @@ function validate243(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        const err10 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema529.enum }, message: "must be equal to one of the allowed values" };
+        const err10 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema533.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err10];
         } else {
@@ -27295,10 +27439,10 @@ function validate243(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate243.errors = vErrors;
+  validate251.errors = vErrors;
   return errors === 0;
 }
-function validate1186(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1195(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -27352,8 +27496,8 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate243(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate243.errors : append(vErrors, validate243.errors);
+            if (!validate251(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate251.errors : append(vErrors, validate251.errors);
               errors = vErrors.length;
             }
           }
@@ -27410,24 +27554,24 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1186.errors = vErrors;
+  validate1195.errors = vErrors;
   return errors === 0;
 }
-function validate1185(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1194(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1186(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1186.errors : append(vErrors, validate1186.errors);
+  if (!validate1195(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1195.errors : append(vErrors, validate1195.errors);
     errors = vErrors.length;
   }
-  validate1185.errors = vErrors;
+  validate1194.errors = vErrors;
   return errors === 0;
 }
-var checkSearchRequest = validate1189;
-var schema643 = { type: "object", additionalProperties: false, properties: { query: { $ref: "#/$defs/SearchQuery" }, size: { type: "integer", minimum: 0, maximum: 100 }, sort: { $ref: "#/$defs/SearchSort" }, aggs: { $ref: "#/$defs/SearchAggregations" }, highlight: { $ref: "#/$defs/SearchHighlight" }, _source: { $ref: "#/$defs/SearchSource" }, track_total_hits: { anyOf: [{ title: "a boolean", type: "boolean" }, { title: "an integer from 1 to 100000", type: "integer", minimum: 1, maximum: 1e5 }] }, paged: { type: "boolean" }, cursor: { type: "string", minLength: 1, maxLength: 32768 } } };
-var schema644 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { match: { $ref: "#/$defs/MatchClause" }, match_phrase: { $ref: "#/$defs/MatchPhraseClause" }, multi_match: { $ref: "#/$defs/MultiMatchClause" }, term: { $ref: "#/$defs/TermClause" }, terms: { $ref: "#/$defs/TermsClause" }, range: { $ref: "#/$defs/RangeClause" }, exists: { $ref: "#/$defs/ExistsClause" }, prefix: { $ref: "#/$defs/PrefixClause" }, ids: { $ref: "#/$defs/IdsClause" }, bool: { $ref: "#/$defs/BoolClause" }, has_child: { $ref: "#/$defs/HasChildClause" }, has_parent: { $ref: "#/$defs/HasParentClause" }, parent_id: { $ref: "#/$defs/ParentIdClause" }, match_all: { $ref: "#/$defs/MatchAllClause" } } };
-var schema645 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/MatchWhole" }, planId: { $ref: "#/$defs/MatchWhole" }, _org: { $ref: "#/$defs/MatchWhole" }, objectId: { $ref: "#/$defs/MatchWhole" }, objectType: { $ref: "#/$defs/MatchWhole" }, planType: { $ref: "#/$defs/MatchWhole" }, creationDate: { $ref: "#/$defs/MatchDate" }, planName: { $ref: "#/$defs/MatchWords" }, "planName.keyword": { $ref: "#/$defs/MatchWhole" }, issuer: { $ref: "#/$defs/MatchWhole" }, planYear: { $ref: "#/$defs/MatchNumber" }, validFrom: { $ref: "#/$defs/MatchDate" }, validTo: { $ref: "#/$defs/MatchDate" }, state: { $ref: "#/$defs/MatchWhole" }, market: { $ref: "#/$defs/MatchWhole" }, metalLevel: { $ref: "#/$defs/MatchWhole" }, birthCost: { $ref: "#/$defs/MatchNumber" }, diabetesCost: { $ref: "#/$defs/MatchNumber" }, fractureCost: { $ref: "#/$defs/MatchNumber" }, deductible: { $ref: "#/$defs/MatchNumber" }, copay: { $ref: "#/$defs/MatchNumber" }, familyDeductible: { $ref: "#/$defs/MatchNumber" }, drugDeductible: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductible: { $ref: "#/$defs/MatchNumber" }, outOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/MatchNumber" }, name: { $ref: "#/$defs/MatchWords" }, "name.keyword": { $ref: "#/$defs/MatchWhole" }, code: { $ref: "#/$defs/MatchWhole" }, covered: { $ref: "#/$defs/MatchFlag" }, coinsurance: { $ref: "#/$defs/MatchNumber" }, deductibleApplies: { $ref: "#/$defs/MatchWhole" } } };
-function validate314(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSearchRequest = validate1198;
+var schema647 = { type: "object", additionalProperties: false, properties: { query: { $ref: "#/$defs/SearchQuery" }, size: { type: "integer", minimum: 0, maximum: 100 }, sort: { $ref: "#/$defs/SearchSort" }, aggs: { $ref: "#/$defs/SearchAggregations" }, highlight: { $ref: "#/$defs/SearchHighlight" }, _source: { $ref: "#/$defs/SearchSource" }, track_total_hits: { anyOf: [{ title: "a boolean", type: "boolean" }, { title: "an integer from 1 to 100000", type: "integer", minimum: 1, maximum: 1e5 }] }, paged: { type: "boolean" }, cursor: { type: "string", minLength: 1, maxLength: 32768 } } };
+var schema648 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { match: { $ref: "#/$defs/MatchClause" }, match_phrase: { $ref: "#/$defs/MatchPhraseClause" }, multi_match: { $ref: "#/$defs/MultiMatchClause" }, term: { $ref: "#/$defs/TermClause" }, terms: { $ref: "#/$defs/TermsClause" }, range: { $ref: "#/$defs/RangeClause" }, exists: { $ref: "#/$defs/ExistsClause" }, prefix: { $ref: "#/$defs/PrefixClause" }, ids: { $ref: "#/$defs/IdsClause" }, bool: { $ref: "#/$defs/BoolClause" }, has_child: { $ref: "#/$defs/HasChildClause" }, has_parent: { $ref: "#/$defs/HasParentClause" }, parent_id: { $ref: "#/$defs/ParentIdClause" }, match_all: { $ref: "#/$defs/MatchAllClause" } } };
+var schema649 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/MatchWhole" }, planId: { $ref: "#/$defs/MatchWhole" }, _org: { $ref: "#/$defs/MatchWhole" }, objectId: { $ref: "#/$defs/MatchWhole" }, objectType: { $ref: "#/$defs/MatchWhole" }, planType: { $ref: "#/$defs/MatchWhole" }, creationDate: { $ref: "#/$defs/MatchDate" }, planName: { $ref: "#/$defs/MatchWords" }, "planName.keyword": { $ref: "#/$defs/MatchWhole" }, issuer: { $ref: "#/$defs/MatchWhole" }, planYear: { $ref: "#/$defs/MatchNumber" }, validFrom: { $ref: "#/$defs/MatchDate" }, validTo: { $ref: "#/$defs/MatchDate" }, state: { $ref: "#/$defs/MatchWhole" }, market: { $ref: "#/$defs/MatchWhole" }, metalLevel: { $ref: "#/$defs/MatchWhole" }, birthCost: { $ref: "#/$defs/MatchNumber" }, diabetesCost: { $ref: "#/$defs/MatchNumber" }, fractureCost: { $ref: "#/$defs/MatchNumber" }, deductible: { $ref: "#/$defs/MatchNumber" }, copay: { $ref: "#/$defs/MatchNumber" }, familyDeductible: { $ref: "#/$defs/MatchNumber" }, drugDeductible: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductible: { $ref: "#/$defs/MatchNumber" }, outOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/MatchNumber" }, name: { $ref: "#/$defs/MatchWords" }, "name.keyword": { $ref: "#/$defs/MatchWhole" }, code: { $ref: "#/$defs/MatchWhole" }, covered: { $ref: "#/$defs/MatchFlag" }, coinsurance: { $ref: "#/$defs/MatchNumber" }, deductibleApplies: { $ref: "#/$defs/MatchWhole" } } };
+function validate322(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -27531,10 +27675,10 @@ function validate314(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate314.errors = vErrors;
+  validate322.errors = vErrors;
   return errors === 0;
 }
-function validate313(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate321(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -27582,8 +27726,8 @@ function validate313(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate314(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate314.errors : append(vErrors, validate314.errors);
+  if (!validate322(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -27621,10 +27765,10 @@ function validate313(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate313.errors = vErrors;
+  validate321.errors = vErrors;
   return errors === 0;
 }
-function validate323(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate331(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -27800,10 +27944,10 @@ function validate323(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate323.errors = vErrors;
+  validate331.errors = vErrors;
   return errors === 0;
 }
-function validate322(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate330(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -27923,8 +28067,8 @@ function validate322(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark4 = errors;
   const _errs9 = errors;
-  if (!validate323(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate323.errors : append(vErrors, validate323.errors);
+  if (!validate331(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate331.errors : append(vErrors, validate331.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
@@ -27962,11 +28106,11 @@ function validate322(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate322.errors = vErrors;
+  validate330.errors = vErrors;
   return errors === 0;
 }
-var schema656 = { type: "object", additionalProperties: false, required: ["query"], properties: { query: { $ref: "#/$defs/SearchText" }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
-function validate327(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema660 = { type: "object", additionalProperties: false, required: ["query"], properties: { query: { $ref: "#/$defs/SearchText" }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
+function validate335(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -28042,7 +28186,7 @@ function validate327(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "or" || data1 === "and")) {
-        const err7 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema656.properties.operator.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema660.properties.operator.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -28091,10 +28235,10 @@ function validate327(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate327.errors = vErrors;
+  validate335.errors = vErrors;
   return errors === 0;
 }
-function validate326(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate334(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -28142,8 +28286,8 @@ function validate326(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate327(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate327.errors : append(vErrors, validate327.errors);
+  if (!validate335(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate335.errors : append(vErrors, validate335.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -28181,10 +28325,10 @@ function validate326(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate326.errors = vErrors;
+  validate334.errors = vErrors;
   return errors === 0;
 }
-function validate333(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate341(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -28260,10 +28404,10 @@ function validate333(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate333.errors = vErrors;
+  validate341.errors = vErrors;
   return errors === 0;
 }
-function validate332(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate340(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -28283,8 +28427,8 @@ function validate332(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate333(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate333.errors : append(vErrors, validate333.errors);
+  if (!validate341(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate341.errors : append(vErrors, validate341.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -28322,10 +28466,10 @@ function validate332(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate332.errors = vErrors;
+  validate340.errors = vErrors;
   return errors === 0;
 }
-function validate358(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate366(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -28400,10 +28544,10 @@ function validate358(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate358.errors = vErrors;
+  validate366.errors = vErrors;
   return errors === 0;
 }
-function validate357(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate365(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -28423,8 +28567,8 @@ function validate357(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate358(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate358.errors : append(vErrors, validate358.errors);
+  if (!validate366(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate366.errors : append(vErrors, validate366.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -28462,10 +28606,10 @@ function validate357(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate357.errors = vErrors;
+  validate365.errors = vErrors;
   return errors === 0;
 }
-function validate312(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate320(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -28488,7 +28632,7 @@ function validate312(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema645.properties, key0)) {
+      if (!func3.call(schema649.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -28499,212 +28643,212 @@ function validate312(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate313(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
+      if (!validate321(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate313(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
+      if (!validate321(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate313(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
+      if (!validate321(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate313(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
+      if (!validate321(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate313(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
+      if (!validate321(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate313(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
+      if (!validate321(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate322(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
+      if (!validate330(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate330.errors : append(vErrors, validate330.errors);
         errors = vErrors.length;
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate326(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate326.errors : append(vErrors, validate326.errors);
+      if (!validate334(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate334.errors : append(vErrors, validate334.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate313(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
+      if (!validate321(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate313(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
+      if (!validate321(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate332(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate340(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate322(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
+      if (!validate330(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate330.errors : append(vErrors, validate330.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate322(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
+      if (!validate330(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate330.errors : append(vErrors, validate330.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate313(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
+      if (!validate321(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate313(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
+      if (!validate321(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate313(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
+      if (!validate321(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate332(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate340(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate332(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate340(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate332(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate340(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate332(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate340(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate332(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate340(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate332(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate340(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate332(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate340(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate332(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate340(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate332(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate340(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate332(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate340(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate332(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate340(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate332(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate340(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate332(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate340(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
         errors = vErrors.length;
       }
     }
     if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate326(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate326.errors : append(vErrors, validate326.errors);
+      if (!validate334(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate334.errors : append(vErrors, validate334.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate313(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
+      if (!validate321(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate313(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
+      if (!validate321(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate357(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate357.errors : append(vErrors, validate357.errors);
+      if (!validate365(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate332(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
+      if (!validate340(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate313(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
+      if (!validate321(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
         errors = vErrors.length;
       }
     }
@@ -28717,10 +28861,10 @@ function validate312(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate312.errors = vErrors;
+  validate320.errors = vErrors;
   return errors === 0;
 }
-function validate366(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate374(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -28856,10 +29000,10 @@ function validate366(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate366.errors = vErrors;
+  validate374.errors = vErrors;
   return errors === 0;
 }
-function validate365(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate373(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -28907,8 +29051,8 @@ function validate365(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate366(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate366.errors : append(vErrors, validate366.errors);
+  if (!validate374(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -28946,10 +29090,10 @@ function validate365(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate365.errors = vErrors;
+  validate373.errors = vErrors;
   return errors === 0;
 }
-function validate364(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate372(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -28983,14 +29127,14 @@ function validate364(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate365(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
+      if (!validate373(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate373.errors : append(vErrors, validate373.errors);
         errors = vErrors.length;
       }
     }
     if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate365(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
+      if (!validate373(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate373.errors : append(vErrors, validate373.errors);
         errors = vErrors.length;
       }
     }
@@ -29003,12 +29147,12 @@ function validate364(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate364.errors = vErrors;
+  validate372.errors = vErrors;
   return errors === 0;
 }
-var schema670 = { type: "object", additionalProperties: false, required: ["query", "fields"], properties: { query: { $ref: "#/$defs/SearchText" }, fields: { type: "array", minItems: 1, maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/WordsField" } } }, type: { type: "string", enum: ["best_fields", "most_fields", "phrase"] }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
-var schema672 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
-function validate371(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema674 = { type: "object", additionalProperties: false, required: ["query", "fields"], properties: { query: { $ref: "#/$defs/SearchText" }, fields: { type: "array", minItems: 1, maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/WordsField" } } }, type: { type: "string", enum: ["best_fields", "most_fields", "phrase"] }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
+var schema676 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
+function validate379(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -29122,7 +29266,7 @@ function validate371(data, { instancePath = "", parentData, parentDataProperty, 
               errors++;
             }
             if (!(data2 === "_org" || data2 === "objectId" || data2 === "objectType" || data2 === "planType" || data2 === "planName" || data2 === "planName.keyword" || data2 === "issuer" || data2 === "state" || data2 === "market" || data2 === "metalLevel" || data2 === "name" || data2 === "name.keyword" || data2 === "code" || data2 === "deductibleApplies")) {
-              const err9 = { instancePath: instancePath + "/fields/" + i0, schemaPath: "#/$defs/WordsField/enum", keyword: "enum", params: { allowedValues: schema672.enum }, message: "must be equal to one of the allowed values" };
+              const err9 = { instancePath: instancePath + "/fields/" + i0, schemaPath: "#/$defs/WordsField/enum", keyword: "enum", params: { allowedValues: schema676.enum }, message: "must be equal to one of the allowed values" };
               if (vErrors === null) {
                 vErrors = [err9];
               } else {
@@ -29185,7 +29329,7 @@ function validate371(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data3 === "best_fields" || data3 === "most_fields" || data3 === "phrase")) {
-        const err15 = { instancePath: instancePath + "/type", schemaPath: "#/properties/type/enum", keyword: "enum", params: { allowedValues: schema670.properties.type.enum }, message: "must be equal to one of the allowed values" };
+        const err15 = { instancePath: instancePath + "/type", schemaPath: "#/properties/type/enum", keyword: "enum", params: { allowedValues: schema674.properties.type.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err15];
         } else {
@@ -29206,7 +29350,7 @@ function validate371(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data4 === "or" || data4 === "and")) {
-        const err17 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema670.properties.operator.enum }, message: "must be equal to one of the allowed values" };
+        const err17 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema674.properties.operator.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err17];
         } else {
@@ -29255,11 +29399,11 @@ function validate371(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate371.errors = vErrors;
+  validate379.errors = vErrors;
   return errors === 0;
 }
-var schema674 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermText" }, planId: { $ref: "#/$defs/TermText" }, relation: { $ref: "#/$defs/TermRelation" }, revision: { $ref: "#/$defs/TermNumber" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, creationDate: { $ref: "#/$defs/TermDate" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, planYear: { $ref: "#/$defs/TermNumber" }, validFrom: { $ref: "#/$defs/TermDate" }, validTo: { $ref: "#/$defs/TermDate" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, birthCost: { $ref: "#/$defs/TermNumber" }, diabetesCost: { $ref: "#/$defs/TermNumber" }, fractureCost: { $ref: "#/$defs/TermNumber" }, deductible: { $ref: "#/$defs/TermNumber" }, copay: { $ref: "#/$defs/TermNumber" }, familyDeductible: { $ref: "#/$defs/TermNumber" }, drugDeductible: { $ref: "#/$defs/TermNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermNumber" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, covered: { $ref: "#/$defs/TermFlag" }, coinsurance: { $ref: "#/$defs/TermNumber" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
-function validate375(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema678 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermText" }, planId: { $ref: "#/$defs/TermText" }, relation: { $ref: "#/$defs/TermRelation" }, revision: { $ref: "#/$defs/TermNumber" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, creationDate: { $ref: "#/$defs/TermDate" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, planYear: { $ref: "#/$defs/TermNumber" }, validFrom: { $ref: "#/$defs/TermDate" }, validTo: { $ref: "#/$defs/TermDate" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, birthCost: { $ref: "#/$defs/TermNumber" }, diabetesCost: { $ref: "#/$defs/TermNumber" }, fractureCost: { $ref: "#/$defs/TermNumber" }, deductible: { $ref: "#/$defs/TermNumber" }, copay: { $ref: "#/$defs/TermNumber" }, familyDeductible: { $ref: "#/$defs/TermNumber" }, drugDeductible: { $ref: "#/$defs/TermNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermNumber" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, covered: { $ref: "#/$defs/TermFlag" }, coinsurance: { $ref: "#/$defs/TermNumber" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
+function validate383(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -29363,10 +29507,10 @@ function validate375(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate375.errors = vErrors;
+  validate383.errors = vErrors;
   return errors === 0;
 }
-function validate374(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate382(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -29414,8 +29558,8 @@ function validate374(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate375(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate375.errors : append(vErrors, validate375.errors);
+  if (!validate383(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -29453,11 +29597,11 @@ function validate374(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate374.errors = vErrors;
+  validate382.errors = vErrors;
   return errors === 0;
 }
-var schema680 = { type: "string", enum: ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-function validate380(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema684 = { type: "string", enum: ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+function validate388(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -29493,7 +29637,7 @@ function validate380(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "plan" || data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err3 = { instancePath: instancePath + "/value", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema680.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/value", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema684.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -29542,10 +29686,10 @@ function validate380(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate380.errors = vErrors;
+  validate388.errors = vErrors;
   return errors === 0;
 }
-function validate379(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate387(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -29562,7 +29706,7 @@ function validate379(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "plan" || data === "planCostShare" || data === "linkedPlanService" || data === "linkedService" || data === "planserviceCostShare" || data === "benefit" || data === "planCostShares" || data === "linkedPlanServices" || data === "planserviceCostShares" || data === "benefits")) {
-    const err1 = { instancePath, schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema680.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema684.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -29574,8 +29718,8 @@ function validate379(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs4 = errors;
-  if (!validate380(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate380.errors : append(vErrors, validate380.errors);
+  if (!validate388(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate388.errors : append(vErrors, validate388.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs4 === errors;
@@ -29613,10 +29757,10 @@ function validate379(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate379.errors = vErrors;
+  validate387.errors = vErrors;
   return errors === 0;
 }
-function validate384(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate392(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -29692,10 +29836,10 @@ function validate384(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate384.errors = vErrors;
+  validate392.errors = vErrors;
   return errors === 0;
 }
-function validate383(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate391(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -29715,8 +29859,8 @@ function validate383(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate384(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+  if (!validate392(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate392.errors : append(vErrors, validate392.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -29754,10 +29898,10 @@ function validate383(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate383.errors = vErrors;
+  validate391.errors = vErrors;
   return errors === 0;
 }
-function validate392(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate400(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -29933,10 +30077,10 @@ function validate392(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate392.errors = vErrors;
+  validate400.errors = vErrors;
   return errors === 0;
 }
-function validate391(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate399(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -30056,8 +30200,8 @@ function validate391(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark4 = errors;
   const _errs9 = errors;
-  if (!validate392(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate392.errors : append(vErrors, validate392.errors);
+  if (!validate400(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
@@ -30095,10 +30239,10 @@ function validate391(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate391.errors = vErrors;
+  validate399.errors = vErrors;
   return errors === 0;
 }
-function validate419(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate427(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -30173,10 +30317,10 @@ function validate419(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate419.errors = vErrors;
+  validate427.errors = vErrors;
   return errors === 0;
 }
-function validate418(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate426(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -30196,8 +30340,8 @@ function validate418(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate419(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate419.errors : append(vErrors, validate419.errors);
+  if (!validate427(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate427.errors : append(vErrors, validate427.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -30235,10 +30379,10 @@ function validate418(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate418.errors = vErrors;
+  validate426.errors = vErrors;
   return errors === 0;
 }
-function validate373(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate381(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -30261,7 +30405,7 @@ function validate373(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema674.properties, key0)) {
+      if (!func3.call(schema678.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -30272,212 +30416,212 @@ function validate373(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate374(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate374(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.relation !== undefined && func3.call(data, "relation")) {
-      if (!validate379(data.relation, { instancePath: instancePath + "/relation", parentData: data, parentDataProperty: "relation", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate379.errors : append(vErrors, validate379.errors);
+      if (!validate387(data.relation, { instancePath: instancePath + "/relation", parentData: data, parentDataProperty: "relation", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate387.errors : append(vErrors, validate387.errors);
         errors = vErrors.length;
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate383(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate391(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate374(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate374(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate374(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate374(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate391(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate399(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate399.errors : append(vErrors, validate399.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate374(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate374(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate383(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate391(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate391(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate399(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate399.errors : append(vErrors, validate399.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate391(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate399(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate399.errors : append(vErrors, validate399.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate374(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate374(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate374(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate383(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate391(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate383(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate391(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate383(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate391(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate383(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate391(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate383(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate391(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate383(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate391(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate383(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate391(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate383(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate391(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate383(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate391(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate383(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate391(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate383(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate391(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate383(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate391(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate383(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate391(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate374(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate374(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate418(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate418.errors : append(vErrors, validate418.errors);
+      if (!validate426(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate383(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate391(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate374(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
@@ -30490,11 +30634,11 @@ function validate373(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate373.errors = vErrors;
+  validate381.errors = vErrors;
   return errors === 0;
 }
-var schema695 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermsText" }, planId: { $ref: "#/$defs/TermsText" }, _org: { $ref: "#/$defs/TermsText" }, objectId: { $ref: "#/$defs/TermsText" }, objectType: { $ref: "#/$defs/TermsText" }, planType: { $ref: "#/$defs/TermsText" }, creationDate: { $ref: "#/$defs/TermsDate" }, "planName.keyword": { $ref: "#/$defs/TermsText" }, issuer: { $ref: "#/$defs/TermsText" }, planYear: { $ref: "#/$defs/TermsNumber" }, validFrom: { $ref: "#/$defs/TermsDate" }, validTo: { $ref: "#/$defs/TermsDate" }, state: { $ref: "#/$defs/TermsText" }, market: { $ref: "#/$defs/TermsText" }, metalLevel: { $ref: "#/$defs/TermsText" }, birthCost: { $ref: "#/$defs/TermsNumber" }, diabetesCost: { $ref: "#/$defs/TermsNumber" }, fractureCost: { $ref: "#/$defs/TermsNumber" }, deductible: { $ref: "#/$defs/TermsNumber" }, copay: { $ref: "#/$defs/TermsNumber" }, familyDeductible: { $ref: "#/$defs/TermsNumber" }, drugDeductible: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermsNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermsNumber" }, "name.keyword": { $ref: "#/$defs/TermsText" }, code: { $ref: "#/$defs/TermsText" }, coinsurance: { $ref: "#/$defs/TermsNumber" }, deductibleApplies: { $ref: "#/$defs/TermsText" } } };
-function validate426(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema699 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermsText" }, planId: { $ref: "#/$defs/TermsText" }, _org: { $ref: "#/$defs/TermsText" }, objectId: { $ref: "#/$defs/TermsText" }, objectType: { $ref: "#/$defs/TermsText" }, planType: { $ref: "#/$defs/TermsText" }, creationDate: { $ref: "#/$defs/TermsDate" }, "planName.keyword": { $ref: "#/$defs/TermsText" }, issuer: { $ref: "#/$defs/TermsText" }, planYear: { $ref: "#/$defs/TermsNumber" }, validFrom: { $ref: "#/$defs/TermsDate" }, validTo: { $ref: "#/$defs/TermsDate" }, state: { $ref: "#/$defs/TermsText" }, market: { $ref: "#/$defs/TermsText" }, metalLevel: { $ref: "#/$defs/TermsText" }, birthCost: { $ref: "#/$defs/TermsNumber" }, diabetesCost: { $ref: "#/$defs/TermsNumber" }, fractureCost: { $ref: "#/$defs/TermsNumber" }, deductible: { $ref: "#/$defs/TermsNumber" }, copay: { $ref: "#/$defs/TermsNumber" }, familyDeductible: { $ref: "#/$defs/TermsNumber" }, drugDeductible: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermsNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermsNumber" }, "name.keyword": { $ref: "#/$defs/TermsText" }, code: { $ref: "#/$defs/TermsText" }, coinsurance: { $ref: "#/$defs/TermsNumber" }, deductibleApplies: { $ref: "#/$defs/TermsText" } } };
+function validate434(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -30605,10 +30749,10 @@ function validate426(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate426.errors = vErrors;
+  validate434.errors = vErrors;
   return errors === 0;
 }
-function validate433(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate441(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -30791,10 +30935,10 @@ function validate433(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate433.errors = vErrors;
+  validate441.errors = vErrors;
   return errors === 0;
 }
-function validate425(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate433(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -30817,7 +30961,7 @@ function validate425(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema695.properties, key0)) {
+      if (!func3.call(schema699.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -30828,56 +30972,56 @@ function validate425(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate426(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+      if (!validate434(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate426(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+      if (!validate434(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate426(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+      if (!validate434(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate426(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+      if (!validate434(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate426(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+      if (!validate434(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate426(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+      if (!validate434(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate433(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate433.errors : append(vErrors, validate433.errors);
+      if (!validate441(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate441.errors : append(vErrors, validate441.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate426(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+      if (!validate434(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate426(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+      if (!validate434(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
@@ -30965,32 +31109,32 @@ function validate425(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate433(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate433.errors : append(vErrors, validate433.errors);
+      if (!validate441(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate441.errors : append(vErrors, validate441.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate433(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate433.errors : append(vErrors, validate433.errors);
+      if (!validate441(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate441.errors : append(vErrors, validate441.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate426(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+      if (!validate434(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate426(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+      if (!validate434(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate426(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+      if (!validate434(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
@@ -32074,14 +32218,14 @@ function validate425(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate426(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+      if (!validate434(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate426(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+      if (!validate434(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
@@ -32169,8 +32313,8 @@ function validate425(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate426(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+      if (!validate434(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
@@ -32183,11 +32327,11 @@ function validate425(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate425.errors = vErrors;
+  validate433.errors = vErrors;
   return errors === 0;
 }
-var schema715 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { revision: { $ref: "#/$defs/RangeNumber" }, creationDate: { $ref: "#/$defs/RangeDate" }, planYear: { $ref: "#/$defs/RangeNumber" }, validFrom: { $ref: "#/$defs/RangeDate" }, validTo: { $ref: "#/$defs/RangeDate" }, birthCost: { $ref: "#/$defs/RangeNumber" }, diabetesCost: { $ref: "#/$defs/RangeNumber" }, fractureCost: { $ref: "#/$defs/RangeNumber" }, deductible: { $ref: "#/$defs/RangeNumber" }, copay: { $ref: "#/$defs/RangeNumber" }, familyDeductible: { $ref: "#/$defs/RangeNumber" }, drugDeductible: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductible: { $ref: "#/$defs/RangeNumber" }, outOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/RangeNumber" }, coinsurance: { $ref: "#/$defs/RangeNumber" } } };
-function validate447(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema719 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { revision: { $ref: "#/$defs/RangeNumber" }, creationDate: { $ref: "#/$defs/RangeDate" }, planYear: { $ref: "#/$defs/RangeNumber" }, validFrom: { $ref: "#/$defs/RangeDate" }, validTo: { $ref: "#/$defs/RangeDate" }, birthCost: { $ref: "#/$defs/RangeNumber" }, diabetesCost: { $ref: "#/$defs/RangeNumber" }, fractureCost: { $ref: "#/$defs/RangeNumber" }, deductible: { $ref: "#/$defs/RangeNumber" }, copay: { $ref: "#/$defs/RangeNumber" }, familyDeductible: { $ref: "#/$defs/RangeNumber" }, drugDeductible: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductible: { $ref: "#/$defs/RangeNumber" }, outOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/RangeNumber" }, coinsurance: { $ref: "#/$defs/RangeNumber" } } };
+function validate455(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -32299,10 +32443,10 @@ function validate447(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate447.errors = vErrors;
+  validate455.errors = vErrors;
   return errors === 0;
 }
-function validate449(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate457(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -32814,10 +32958,10 @@ function validate449(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate449.errors = vErrors;
+  validate457.errors = vErrors;
   return errors === 0;
 }
-function validate446(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate454(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -32840,7 +32984,7 @@ function validate446(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema715.properties, key0)) {
+      if (!func3.call(schema719.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["revision", "creationDate", "planYear", "validFrom", "validTo", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -32851,116 +32995,116 @@ function validate446(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate447(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate455(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate449(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate457(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate447(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate455(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate449(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate457(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate449(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate457(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate447(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate455(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate447(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate455(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate447(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate455(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate447(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate455(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate447(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate455(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate447(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate455(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate447(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate455(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate447(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate455(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate447(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate455(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate447(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate455(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate447(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate455(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate447(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate455(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate447(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate455(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate447(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate455(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
         errors = vErrors.length;
       }
     }
@@ -32973,11 +33117,11 @@ function validate446(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate446.errors = vErrors;
+  validate454.errors = vErrors;
   return errors === 0;
 }
-var schema725 = { type: "string", enum: ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate469(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema729 = { type: "string", enum: ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate477(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -33013,7 +33157,7 @@ function validate469(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planId" || data0 === "relation" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/AnyField/enum", keyword: "enum", params: { allowedValues: schema725.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/AnyField/enum", keyword: "enum", params: { allowedValues: schema729.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -33062,11 +33206,11 @@ function validate469(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate469.errors = vErrors;
+  validate477.errors = vErrors;
   return errors === 0;
 }
-var schema727 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { planId: { $ref: "#/$defs/TermText" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
-function validate471(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema731 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { planId: { $ref: "#/$defs/TermText" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
+function validate479(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -33089,7 +33233,7 @@ function validate471(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema727.properties, key0)) {
+      if (!func3.call(schema731.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planId", "_org", "objectId", "objectType", "planType", "planName.keyword", "issuer", "state", "market", "metalLevel", "name.keyword", "code", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -33100,80 +33244,80 @@ function validate471(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate374(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate374(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate374(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate374(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate374(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate374(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate374(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate374(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate374(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate374(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate374(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate374(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate374(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+      if (!validate382(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
@@ -33186,10 +33330,10 @@ function validate471(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate471.errors = vErrors;
+  validate479.errors = vErrors;
   return errors === 0;
 }
-function validate486(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate494(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -33214,8 +33358,8 @@ function validate486(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.values !== undefined && func3.call(data, "values")) {
-      if (!validate426(data.values, { instancePath: instancePath + "/values", parentData: data, parentDataProperty: "values", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+      if (!validate434(data.values, { instancePath: instancePath + "/values", parentData: data, parentDataProperty: "values", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
         errors = vErrors.length;
       }
     }
@@ -33259,11 +33403,11 @@ function validate486(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate486.errors = vErrors;
+  validate494.errors = vErrors;
   return errors === 0;
 }
-var wrapper0 = { validate: validate311 };
-function validate490(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var wrapper0 = { validate: validate319 };
+function validate498(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -33378,10 +33522,10 @@ function validate490(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate490.errors = vErrors;
+  validate498.errors = vErrors;
   return errors === 0;
 }
-function validate489(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate497(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -33397,26 +33541,26 @@ function validate489(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.must !== undefined && func3.call(data, "must")) {
-      if (!validate490(data.must, { instancePath: instancePath + "/must", parentData: data, parentDataProperty: "must", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
+      if (!validate498(data.must, { instancePath: instancePath + "/must", parentData: data, parentDataProperty: "must", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate498.errors : append(vErrors, validate498.errors);
         errors = vErrors.length;
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate490(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
+      if (!validate498(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate498.errors : append(vErrors, validate498.errors);
         errors = vErrors.length;
       }
     }
     if (data.should !== undefined && func3.call(data, "should")) {
-      if (!validate490(data.should, { instancePath: instancePath + "/should", parentData: data, parentDataProperty: "should", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
+      if (!validate498(data.should, { instancePath: instancePath + "/should", parentData: data, parentDataProperty: "should", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate498.errors : append(vErrors, validate498.errors);
         errors = vErrors.length;
       }
     }
     if (data.must_not !== undefined && func3.call(data, "must_not")) {
-      if (!validate490(data.must_not, { instancePath: instancePath + "/must_not", parentData: data, parentDataProperty: "must_not", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
+      if (!validate498(data.must_not, { instancePath: instancePath + "/must_not", parentData: data, parentDataProperty: "must_not", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate498.errors : append(vErrors, validate498.errors);
         errors = vErrors.length;
       }
     }
@@ -33492,16 +33636,16 @@ function validate489(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate489.errors = vErrors;
+  validate497.errors = vErrors;
   return errors === 0;
 }
-var schema733 = { type: "object", additionalProperties: false, required: ["type", "query"], properties: { type: { $ref: "#/$defs/ChildRelation" }, query: { $ref: "#/$defs/SearchQuery" }, score_mode: { type: "string", enum: ["none", "avg", "sum", "max", "min"] }, min_children: { type: "integer", minimum: 1, maximum: 1000 }, max_children: { type: "integer", minimum: 1, maximum: 1000 }, inner_hits: { $ref: "#/$defs/SearchInnerHits" }, boost: { $ref: "#/$defs/Boost" } } };
-var schema734 = { type: "string", enum: ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-var schema738 = { type: "string", enum: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-var schema739 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _score: { $ref: "#/$defs/SortOrder" }, planId: { $ref: "#/$defs/SortOrder" }, revision: { $ref: "#/$defs/SortOrder" }, _org: { $ref: "#/$defs/SortOrder" }, objectId: { $ref: "#/$defs/SortOrder" }, objectType: { $ref: "#/$defs/SortOrder" }, planType: { $ref: "#/$defs/SortOrder" }, creationDate: { $ref: "#/$defs/SortOrder" }, "planName.keyword": { $ref: "#/$defs/SortOrder" }, issuer: { $ref: "#/$defs/SortOrder" }, planYear: { $ref: "#/$defs/SortOrder" }, validFrom: { $ref: "#/$defs/SortOrder" }, validTo: { $ref: "#/$defs/SortOrder" }, state: { $ref: "#/$defs/SortOrder" }, market: { $ref: "#/$defs/SortOrder" }, metalLevel: { $ref: "#/$defs/SortOrder" }, birthCost: { $ref: "#/$defs/SortOrder" }, diabetesCost: { $ref: "#/$defs/SortOrder" }, fractureCost: { $ref: "#/$defs/SortOrder" }, deductible: { $ref: "#/$defs/SortOrder" }, copay: { $ref: "#/$defs/SortOrder" }, familyDeductible: { $ref: "#/$defs/SortOrder" }, drugDeductible: { $ref: "#/$defs/SortOrder" }, familyDrugDeductible: { $ref: "#/$defs/SortOrder" }, outOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/SortOrder" }, "name.keyword": { $ref: "#/$defs/SortOrder" }, code: { $ref: "#/$defs/SortOrder" }, covered: { $ref: "#/$defs/SortOrder" }, coinsurance: { $ref: "#/$defs/SortOrder" }, deductibleApplies: { $ref: "#/$defs/SortOrder" } } };
-var schema740 = { anyOf: [{ title: "asc or desc", type: "string", enum: ["asc", "desc"] }, { title: "an object with order", $ref: "#/$defs/SortOrderOptions" }] };
-var schema741 = { type: "object", additionalProperties: false, required: ["order"], properties: { order: { type: "string", enum: ["asc", "desc"] }, missing: { type: "string", enum: ["_first", "_last"] } } };
-function validate500(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema737 = { type: "object", additionalProperties: false, required: ["type", "query"], properties: { type: { $ref: "#/$defs/ChildRelation" }, query: { $ref: "#/$defs/SearchQuery" }, score_mode: { type: "string", enum: ["none", "avg", "sum", "max", "min"] }, min_children: { type: "integer", minimum: 1, maximum: 1000 }, max_children: { type: "integer", minimum: 1, maximum: 1000 }, inner_hits: { $ref: "#/$defs/SearchInnerHits" }, boost: { $ref: "#/$defs/Boost" } } };
+var schema738 = { type: "string", enum: ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+var schema742 = { type: "string", enum: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+var schema743 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _score: { $ref: "#/$defs/SortOrder" }, planId: { $ref: "#/$defs/SortOrder" }, revision: { $ref: "#/$defs/SortOrder" }, _org: { $ref: "#/$defs/SortOrder" }, objectId: { $ref: "#/$defs/SortOrder" }, objectType: { $ref: "#/$defs/SortOrder" }, planType: { $ref: "#/$defs/SortOrder" }, creationDate: { $ref: "#/$defs/SortOrder" }, "planName.keyword": { $ref: "#/$defs/SortOrder" }, issuer: { $ref: "#/$defs/SortOrder" }, planYear: { $ref: "#/$defs/SortOrder" }, validFrom: { $ref: "#/$defs/SortOrder" }, validTo: { $ref: "#/$defs/SortOrder" }, state: { $ref: "#/$defs/SortOrder" }, market: { $ref: "#/$defs/SortOrder" }, metalLevel: { $ref: "#/$defs/SortOrder" }, birthCost: { $ref: "#/$defs/SortOrder" }, diabetesCost: { $ref: "#/$defs/SortOrder" }, fractureCost: { $ref: "#/$defs/SortOrder" }, deductible: { $ref: "#/$defs/SortOrder" }, copay: { $ref: "#/$defs/SortOrder" }, familyDeductible: { $ref: "#/$defs/SortOrder" }, drugDeductible: { $ref: "#/$defs/SortOrder" }, familyDrugDeductible: { $ref: "#/$defs/SortOrder" }, outOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/SortOrder" }, "name.keyword": { $ref: "#/$defs/SortOrder" }, code: { $ref: "#/$defs/SortOrder" }, covered: { $ref: "#/$defs/SortOrder" }, coinsurance: { $ref: "#/$defs/SortOrder" }, deductibleApplies: { $ref: "#/$defs/SortOrder" } } };
+var schema744 = { anyOf: [{ title: "asc or desc", type: "string", enum: ["asc", "desc"] }, { title: "an object with order", $ref: "#/$defs/SortOrderOptions" }] };
+var schema745 = { type: "object", additionalProperties: false, required: ["order"], properties: { order: { type: "string", enum: ["asc", "desc"] }, missing: { type: "string", enum: ["_first", "_last"] } } };
+function validate508(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -33518,7 +33662,7 @@ function validate500(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "asc" || data === "desc")) {
-    const err1 = { instancePath, schemaPath: "#/anyOf/0/enum", keyword: "enum", params: { allowedValues: schema740.anyOf[0].enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/anyOf/0/enum", keyword: "enum", params: { allowedValues: schema744.anyOf[0].enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -33563,7 +33707,7 @@ function validate500(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "asc" || data0 === "desc")) {
-        const err5 = { instancePath: instancePath + "/order", schemaPath: "#/$defs/SortOrderOptions/properties/order/enum", keyword: "enum", params: { allowedValues: schema741.properties.order.enum }, message: "must be equal to one of the allowed values" };
+        const err5 = { instancePath: instancePath + "/order", schemaPath: "#/$defs/SortOrderOptions/properties/order/enum", keyword: "enum", params: { allowedValues: schema745.properties.order.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -33584,7 +33728,7 @@ function validate500(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "_first" || data1 === "_last")) {
-        const err7 = { instancePath: instancePath + "/missing", schemaPath: "#/$defs/SortOrderOptions/properties/missing/enum", keyword: "enum", params: { allowedValues: schema741.properties.missing.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/missing", schemaPath: "#/$defs/SortOrderOptions/properties/missing/enum", keyword: "enum", params: { allowedValues: schema745.properties.missing.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -33637,10 +33781,10 @@ function validate500(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate500.errors = vErrors;
+  validate508.errors = vErrors;
   return errors === 0;
 }
-function validate499(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate507(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -33663,7 +33807,7 @@ function validate499(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema739.properties, key0)) {
+      if (!func3.call(schema743.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -33674,206 +33818,206 @@ function validate499(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._score !== undefined && func3.call(data, "_score")) {
-      if (!validate500(data._score, { instancePath: instancePath + "/_score", parentData: data, parentDataProperty: "_score", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data._score, { instancePath: instancePath + "/_score", parentData: data, parentDataProperty: "_score", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate500(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate500(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate500(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate500(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate500(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate500(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate500(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate500(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate500(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate500(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate500(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate500(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate500(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate500(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate500(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate500(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate500(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate500(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate500(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate500(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate500(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate500(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate500(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate500(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate500(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate500(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate500(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate500(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate500(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate500(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate500(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate500(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate500(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+      if (!validate508(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
         errors = vErrors.length;
       }
     }
@@ -33886,10 +34030,10 @@ function validate499(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate499.errors = vErrors;
+  validate507.errors = vErrors;
   return errors === 0;
 }
-function validate498(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate506(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -33935,7 +34079,7 @@ function validate498(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "_score" || data0 === "planId" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SortField/enum", keyword: "enum", params: { allowedValues: schema738.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SortField/enum", keyword: "enum", params: { allowedValues: schema742.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -33947,8 +34091,8 @@ function validate498(data, { instancePath = "", parentData, parentDataProperty, 
         valid3 = valid3 || _valid1;
         const _mark1 = errors;
         const _errs9 = errors;
-        if (!validate499(data0, { instancePath: instancePath + "/" + i0, parentData: data, parentDataProperty: i0, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
+        if (!validate507(data0, { instancePath: instancePath + "/" + i0, parentData: data, parentDataProperty: i0, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
           errors = vErrors.length;
         }
         var _valid2 = _errs9 === errors;
@@ -34019,11 +34163,11 @@ function validate498(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate498.errors = vErrors;
+  validate506.errors = vErrors;
   return errors === 0;
 }
-var schema742 = { type: "object", additionalProperties: false, required: ["fields"], properties: { fields: { $ref: "#/$defs/HighlightFields" }, pre_tags: { $ref: "#/$defs/HighlightTags" }, post_tags: { $ref: "#/$defs/HighlightTags" }, encoder: { type: "string", enum: ["default", "html"] } } };
-function validate538(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema746 = { type: "object", additionalProperties: false, required: ["fields"], properties: { fields: { $ref: "#/$defs/HighlightFields" }, pre_tags: { $ref: "#/$defs/HighlightTags" }, post_tags: { $ref: "#/$defs/HighlightTags" }, encoder: { type: "string", enum: ["default", "html"] } } };
+function validate546(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -34232,10 +34376,10 @@ function validate538(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate538.errors = vErrors;
+  validate546.errors = vErrors;
   return errors === 0;
 }
-function validate537(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate545(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -34260,8 +34404,8 @@ function validate537(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.fields !== undefined && func3.call(data, "fields")) {
-      if (!validate538(data.fields, { instancePath: instancePath + "/fields", parentData: data, parentDataProperty: "fields", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate538.errors : append(vErrors, validate538.errors);
+      if (!validate546(data.fields, { instancePath: instancePath + "/fields", parentData: data, parentDataProperty: "fields", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate546.errors : append(vErrors, validate546.errors);
         errors = vErrors.length;
       }
     }
@@ -34499,7 +34643,7 @@ function validate537(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data5 === "default" || data5 === "html")) {
-        const err21 = { instancePath: instancePath + "/encoder", schemaPath: "#/properties/encoder/enum", keyword: "enum", params: { allowedValues: schema742.properties.encoder.enum }, message: "must be equal to one of the allowed values" };
+        const err21 = { instancePath: instancePath + "/encoder", schemaPath: "#/properties/encoder/enum", keyword: "enum", params: { allowedValues: schema746.properties.encoder.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err21];
         } else {
@@ -34517,11 +34661,11 @@ function validate537(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate537.errors = vErrors;
+  validate545.errors = vErrors;
   return errors === 0;
 }
-var schema749 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate543(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema753 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate551(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -34563,7 +34707,7 @@ function validate543(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema749.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema753.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -34604,10 +34748,10 @@ function validate543(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate543.errors = vErrors;
+  validate551.errors = vErrors;
   return errors === 0;
 }
-function validate542(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate550(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -34623,14 +34767,14 @@ function validate542(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.includes !== undefined && func3.call(data, "includes")) {
-      if (!validate543(data.includes, { instancePath: instancePath + "/includes", parentData: data, parentDataProperty: "includes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate543.errors : append(vErrors, validate543.errors);
+      if (!validate551(data.includes, { instancePath: instancePath + "/includes", parentData: data, parentDataProperty: "includes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate551.errors : append(vErrors, validate551.errors);
         errors = vErrors.length;
       }
     }
     if (data.excludes !== undefined && func3.call(data, "excludes")) {
-      if (!validate543(data.excludes, { instancePath: instancePath + "/excludes", parentData: data, parentDataProperty: "excludes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate543.errors : append(vErrors, validate543.errors);
+      if (!validate551(data.excludes, { instancePath: instancePath + "/excludes", parentData: data, parentDataProperty: "excludes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate551.errors : append(vErrors, validate551.errors);
         errors = vErrors.length;
       }
     }
@@ -34643,10 +34787,10 @@ function validate542(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate542.errors = vErrors;
+  validate550.errors = vErrors;
   return errors === 0;
 }
-function validate541(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate549(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -34676,7 +34820,7 @@ function validate541(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "_org" || data === "objectId" || data === "objectType" || data === "planType" || data === "creationDate" || data === "planName" || data === "issuer" || data === "planYear" || data === "validFrom" || data === "validTo" || data === "state" || data === "market" || data === "metalLevel" || data === "birthCost" || data === "diabetesCost" || data === "fractureCost" || data === "deductible" || data === "copay" || data === "familyDeductible" || data === "drugDeductible" || data === "familyDrugDeductible" || data === "outOfPocketLimit" || data === "familyOutOfPocketLimit" || data === "familyDeductiblePerPerson" || data === "familyDrugDeductiblePerPerson" || data === "familyOutOfPocketLimitPerPerson" || data === "name" || data === "code" || data === "covered" || data === "coinsurance" || data === "deductibleApplies")) {
-    const err2 = { instancePath, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema749.enum }, message: "must be equal to one of the allowed values" };
+    const err2 = { instancePath, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema753.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err2];
     } else {
@@ -34727,7 +34871,7 @@ function validate541(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err5 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema749.enum }, message: "must be equal to one of the allowed values" };
+          const err5 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema753.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err5];
           } else {
@@ -34772,8 +34916,8 @@ function validate541(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid2;
   const _mark3 = errors;
   const _errs14 = errors;
-  if (!validate542(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
+  if (!validate550(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate550.errors : append(vErrors, validate550.errors);
     errors = vErrors.length;
   }
   var _valid4 = _errs14 === errors;
@@ -34811,10 +34955,10 @@ function validate541(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate541.errors = vErrors;
+  validate549.errors = vErrors;
   return errors === 0;
 }
-function validate497(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate505(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -34902,20 +35046,20 @@ function validate497(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
-      if (!validate498(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate498.errors : append(vErrors, validate498.errors);
+      if (!validate506(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate506.errors : append(vErrors, validate506.errors);
         errors = vErrors.length;
       }
     }
     if (data.highlight !== undefined && func3.call(data, "highlight")) {
-      if (!validate537(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate537.errors : append(vErrors, validate537.errors);
+      if (!validate545(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate545.errors : append(vErrors, validate545.errors);
         errors = vErrors.length;
       }
     }
     if (data._source !== undefined && func3.call(data, "_source")) {
-      if (!validate541(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate541.errors : append(vErrors, validate541.errors);
+      if (!validate549(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate549.errors : append(vErrors, validate549.errors);
         errors = vErrors.length;
       }
     }
@@ -34928,10 +35072,10 @@ function validate497(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate497.errors = vErrors;
+  validate505.errors = vErrors;
   return errors === 0;
 }
-function validate496(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate504(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -34976,7 +35120,7 @@ function validate496(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema734.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema738.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -35003,7 +35147,7 @@ function validate496(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data2 === "none" || data2 === "avg" || data2 === "sum" || data2 === "max" || data2 === "min")) {
-        const err6 = { instancePath: instancePath + "/score_mode", schemaPath: "#/properties/score_mode/enum", keyword: "enum", params: { allowedValues: schema733.properties.score_mode.enum }, message: "must be equal to one of the allowed values" };
+        const err6 = { instancePath: instancePath + "/score_mode", schemaPath: "#/properties/score_mode/enum", keyword: "enum", params: { allowedValues: schema737.properties.score_mode.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err6];
         } else {
@@ -35077,8 +35221,8 @@ function validate496(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.inner_hits !== undefined && func3.call(data, "inner_hits")) {
-      if (!validate497(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
+      if (!validate505(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
         errors = vErrors.length;
       }
     }
@@ -35122,11 +35266,11 @@ function validate496(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate496.errors = vErrors;
+  validate504.errors = vErrors;
   return errors === 0;
 }
-var schema756 = { type: "string", enum: ["plan", "linkedPlanService", "linkedPlanServices"] };
-function validate550(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema760 = { type: "string", enum: ["plan", "linkedPlanService", "linkedPlanServices"] };
+function validate558(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -35171,7 +35315,7 @@ function validate550(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "plan" || data0 === "linkedPlanService" || data0 === "linkedPlanServices")) {
-        const err4 = { instancePath: instancePath + "/parent_type", schemaPath: "#/$defs/ParentRelation/enum", keyword: "enum", params: { allowedValues: schema756.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/parent_type", schemaPath: "#/$defs/ParentRelation/enum", keyword: "enum", params: { allowedValues: schema760.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -35198,8 +35342,8 @@ function validate550(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.inner_hits !== undefined && func3.call(data, "inner_hits")) {
-      if (!validate497(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
+      if (!validate505(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
         errors = vErrors.length;
       }
     }
@@ -35243,10 +35387,10 @@ function validate550(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate550.errors = vErrors;
+  validate558.errors = vErrors;
   return errors === 0;
 }
-function validate553(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate561(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -35291,7 +35435,7 @@ function validate553(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema734.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema738.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -35380,10 +35524,10 @@ function validate553(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate553.errors = vErrors;
+  validate561.errors = vErrors;
   return errors === 0;
 }
-function validate555(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate563(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -35438,10 +35582,10 @@ function validate555(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate555.errors = vErrors;
+  validate563.errors = vErrors;
   return errors === 0;
 }
-function validate311(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate319(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -35464,7 +35608,7 @@ function validate311(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema644.properties, key0)) {
+      if (!func3.call(schema648.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["match", "match_phrase", "multi_match", "term", "terms", "range", "exists", "prefix", "ids", "bool", "has_child", "has_parent", "parent_id", "match_all"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -35475,86 +35619,86 @@ function validate311(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.match !== undefined && func3.call(data, "match")) {
-      if (!validate312(data.match, { instancePath: instancePath + "/match", parentData: data, parentDataProperty: "match", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate312.errors : append(vErrors, validate312.errors);
+      if (!validate320(data.match, { instancePath: instancePath + "/match", parentData: data, parentDataProperty: "match", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate320.errors : append(vErrors, validate320.errors);
         errors = vErrors.length;
       }
     }
     if (data.match_phrase !== undefined && func3.call(data, "match_phrase")) {
-      if (!validate364(data.match_phrase, { instancePath: instancePath + "/match_phrase", parentData: data, parentDataProperty: "match_phrase", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate364.errors : append(vErrors, validate364.errors);
+      if (!validate372(data.match_phrase, { instancePath: instancePath + "/match_phrase", parentData: data, parentDataProperty: "match_phrase", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate372.errors : append(vErrors, validate372.errors);
         errors = vErrors.length;
       }
     }
     if (data.multi_match !== undefined && func3.call(data, "multi_match")) {
-      if (!validate371(data.multi_match, { instancePath: instancePath + "/multi_match", parentData: data, parentDataProperty: "multi_match", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate371.errors : append(vErrors, validate371.errors);
+      if (!validate379(data.multi_match, { instancePath: instancePath + "/multi_match", parentData: data, parentDataProperty: "multi_match", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate379.errors : append(vErrors, validate379.errors);
         errors = vErrors.length;
       }
     }
     if (data.term !== undefined && func3.call(data, "term")) {
-      if (!validate373(data.term, { instancePath: instancePath + "/term", parentData: data, parentDataProperty: "term", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate373.errors : append(vErrors, validate373.errors);
+      if (!validate381(data.term, { instancePath: instancePath + "/term", parentData: data, parentDataProperty: "term", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
         errors = vErrors.length;
       }
     }
     if (data.terms !== undefined && func3.call(data, "terms")) {
-      if (!validate425(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate433(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate433.errors : append(vErrors, validate433.errors);
         errors = vErrors.length;
       }
     }
     if (data.range !== undefined && func3.call(data, "range")) {
-      if (!validate446(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate446.errors : append(vErrors, validate446.errors);
+      if (!validate454(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate454.errors : append(vErrors, validate454.errors);
         errors = vErrors.length;
       }
     }
     if (data.exists !== undefined && func3.call(data, "exists")) {
-      if (!validate469(data.exists, { instancePath: instancePath + "/exists", parentData: data, parentDataProperty: "exists", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate469.errors : append(vErrors, validate469.errors);
+      if (!validate477(data.exists, { instancePath: instancePath + "/exists", parentData: data, parentDataProperty: "exists", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate477.errors : append(vErrors, validate477.errors);
         errors = vErrors.length;
       }
     }
     if (data.prefix !== undefined && func3.call(data, "prefix")) {
-      if (!validate471(data.prefix, { instancePath: instancePath + "/prefix", parentData: data, parentDataProperty: "prefix", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate471.errors : append(vErrors, validate471.errors);
+      if (!validate479(data.prefix, { instancePath: instancePath + "/prefix", parentData: data, parentDataProperty: "prefix", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate479.errors : append(vErrors, validate479.errors);
         errors = vErrors.length;
       }
     }
     if (data.ids !== undefined && func3.call(data, "ids")) {
-      if (!validate486(data.ids, { instancePath: instancePath + "/ids", parentData: data, parentDataProperty: "ids", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate486.errors : append(vErrors, validate486.errors);
+      if (!validate494(data.ids, { instancePath: instancePath + "/ids", parentData: data, parentDataProperty: "ids", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
         errors = vErrors.length;
       }
     }
     if (data.bool !== undefined && func3.call(data, "bool")) {
-      if (!validate489(data.bool, { instancePath: instancePath + "/bool", parentData: data, parentDataProperty: "bool", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate489.errors : append(vErrors, validate489.errors);
+      if (!validate497(data.bool, { instancePath: instancePath + "/bool", parentData: data, parentDataProperty: "bool", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.has_child !== undefined && func3.call(data, "has_child")) {
-      if (!validate496(data.has_child, { instancePath: instancePath + "/has_child", parentData: data, parentDataProperty: "has_child", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate496.errors : append(vErrors, validate496.errors);
+      if (!validate504(data.has_child, { instancePath: instancePath + "/has_child", parentData: data, parentDataProperty: "has_child", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate504.errors : append(vErrors, validate504.errors);
         errors = vErrors.length;
       }
     }
     if (data.has_parent !== undefined && func3.call(data, "has_parent")) {
-      if (!validate550(data.has_parent, { instancePath: instancePath + "/has_parent", parentData: data, parentDataProperty: "has_parent", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate550.errors : append(vErrors, validate550.errors);
+      if (!validate558(data.has_parent, { instancePath: instancePath + "/has_parent", parentData: data, parentDataProperty: "has_parent", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate558.errors : append(vErrors, validate558.errors);
         errors = vErrors.length;
       }
     }
     if (data.parent_id !== undefined && func3.call(data, "parent_id")) {
-      if (!validate553(data.parent_id, { instancePath: instancePath + "/parent_id", parentData: data, parentDataProperty: "parent_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
+      if (!validate561(data.parent_id, { instancePath: instancePath + "/parent_id", parentData: data, parentDataProperty: "parent_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate561.errors : append(vErrors, validate561.errors);
         errors = vErrors.length;
       }
     }
     if (data.match_all !== undefined && func3.call(data, "match_all")) {
-      if (!validate555(data.match_all, { instancePath: instancePath + "/match_all", parentData: data, parentDataProperty: "match_all", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate555.errors : append(vErrors, validate555.errors);
+      if (!validate563(data.match_all, { instancePath: instancePath + "/match_all", parentData: data, parentDataProperty: "match_all", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
         errors = vErrors.length;
       }
     }
@@ -35567,13 +35711,13 @@ function validate311(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate311.errors = vErrors;
+  validate319.errors = vErrors;
   return errors === 0;
 }
-var schema766 = { type: "object", additionalProperties: false, properties: { terms: { $ref: "#/$defs/TermsAggregation" }, stats: { $ref: "#/$defs/StatsAggregation" }, percentiles: { $ref: "#/$defs/PercentilesAggregation" }, range: { $ref: "#/$defs/RangeAggregation" }, histogram: { $ref: "#/$defs/HistogramAggregation" }, date_histogram: { $ref: "#/$defs/DateHistogramAggregation" }, filter: { $ref: "#/$defs/SearchQuery" }, children: { $ref: "#/$defs/JoinAggregation" }, parent: { $ref: "#/$defs/JoinAggregation" }, aggs: { $ref: "#/$defs/SearchAggregations" } } };
-var schema767 = { type: "object", additionalProperties: false, required: ["field"], properties: { field: { $ref: "#/$defs/GroupField" }, size: { type: "integer", minimum: 1, maximum: 100 }, missing: { anyOf: [{ title: "a text", $ref: "#/$defs/SearchText" }, { title: "a number", type: "number" }, { title: "a boolean", type: "boolean" }] }, order: { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _count: { type: "string", enum: ["desc"] }, _key: { type: "string", enum: ["asc", "desc"] } } } } };
-var schema768 = { type: "string", enum: ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate561(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema770 = { type: "object", additionalProperties: false, properties: { terms: { $ref: "#/$defs/TermsAggregation" }, stats: { $ref: "#/$defs/StatsAggregation" }, percentiles: { $ref: "#/$defs/PercentilesAggregation" }, range: { $ref: "#/$defs/RangeAggregation" }, histogram: { $ref: "#/$defs/HistogramAggregation" }, date_histogram: { $ref: "#/$defs/DateHistogramAggregation" }, filter: { $ref: "#/$defs/SearchQuery" }, children: { $ref: "#/$defs/JoinAggregation" }, parent: { $ref: "#/$defs/JoinAggregation" }, aggs: { $ref: "#/$defs/SearchAggregations" } } };
+var schema771 = { type: "object", additionalProperties: false, required: ["field"], properties: { field: { $ref: "#/$defs/GroupField" }, size: { type: "integer", minimum: 1, maximum: 100 }, missing: { anyOf: [{ title: "a text", $ref: "#/$defs/SearchText" }, { title: "a number", type: "number" }, { title: "a boolean", type: "boolean" }] }, order: { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _count: { type: "string", enum: ["desc"] }, _key: { type: "string", enum: ["asc", "desc"] } } } } };
+var schema772 = { type: "string", enum: ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate569(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -35609,7 +35753,7 @@ function validate561(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planId" || data0 === "relation" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/GroupField/enum", keyword: "enum", params: { allowedValues: schema768.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/GroupField/enum", keyword: "enum", params: { allowedValues: schema772.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -35799,7 +35943,7 @@ function validate561(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data4 === "desc")) {
-            const err18 = { instancePath: instancePath + "/order/_count", schemaPath: "#/properties/order/properties/_count/enum", keyword: "enum", params: { allowedValues: schema767.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" };
+            const err18 = { instancePath: instancePath + "/order/_count", schemaPath: "#/properties/order/properties/_count/enum", keyword: "enum", params: { allowedValues: schema771.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err18];
             } else {
@@ -35820,7 +35964,7 @@ function validate561(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data5 === "asc" || data5 === "desc")) {
-            const err20 = { instancePath: instancePath + "/order/_key", schemaPath: "#/properties/order/properties/_key/enum", keyword: "enum", params: { allowedValues: schema767.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" };
+            const err20 = { instancePath: instancePath + "/order/_key", schemaPath: "#/properties/order/properties/_key/enum", keyword: "enum", params: { allowedValues: schema771.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err20];
             } else {
@@ -35848,11 +35992,11 @@ function validate561(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate561.errors = vErrors;
+  validate569.errors = vErrors;
   return errors === 0;
 }
-var schema771 = { type: "string", enum: ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
-function validate563(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema775 = { type: "string", enum: ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
+function validate571(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -35888,7 +36032,7 @@ function validate563(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema771.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema775.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -35906,10 +36050,10 @@ function validate563(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate563.errors = vErrors;
+  validate571.errors = vErrors;
   return errors === 0;
 }
-function validate565(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate573(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -35945,7 +36089,7 @@ function validate565(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema771.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema775.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -36065,10 +36209,10 @@ function validate565(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate565.errors = vErrors;
+  validate573.errors = vErrors;
   return errors === 0;
 }
-function validate567(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate575(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -36113,7 +36257,7 @@ function validate567(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err4 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema771.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema775.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -36299,10 +36443,10 @@ function validate567(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate567.errors = vErrors;
+  validate575.errors = vErrors;
   return errors === 0;
 }
-function validate569(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate577(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -36356,7 +36500,7 @@ function validate569(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema771.enum }, message: "must be equal to one of the allowed values" };
+        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema775.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -36494,12 +36638,12 @@ function validate569(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate569.errors = vErrors;
+  validate577.errors = vErrors;
   return errors === 0;
 }
-var schema779 = { type: "object", additionalProperties: false, required: ["field", "calendar_interval", "hard_bounds"], properties: { field: { $ref: "#/$defs/DateField" }, calendar_interval: { type: "string", enum: ["day", "week", "month", "quarter", "year"] }, min_doc_count: { type: "integer", minimum: 0, maximum: 1e6 }, hard_bounds: { type: "object", additionalProperties: false, required: ["min", "max"], properties: { min: { $ref: "#/$defs/CalendarDate" }, max: { $ref: "#/$defs/CalendarDate" } } } } };
-var schema780 = { type: "string", enum: ["creationDate", "validFrom", "validTo"] };
-function validate571(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema783 = { type: "object", additionalProperties: false, required: ["field", "calendar_interval", "hard_bounds"], properties: { field: { $ref: "#/$defs/DateField" }, calendar_interval: { type: "string", enum: ["day", "week", "month", "quarter", "year"] }, min_doc_count: { type: "integer", minimum: 0, maximum: 1e6 }, hard_bounds: { type: "object", additionalProperties: false, required: ["min", "max"], properties: { min: { $ref: "#/$defs/CalendarDate" }, max: { $ref: "#/$defs/CalendarDate" } } } } };
+var schema784 = { type: "string", enum: ["creationDate", "validFrom", "validTo"] };
+function validate579(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -36553,7 +36697,7 @@ function validate571(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "creationDate" || data0 === "validFrom" || data0 === "validTo")) {
-        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/DateField/enum", keyword: "enum", params: { allowedValues: schema780.enum }, message: "must be equal to one of the allowed values" };
+        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/DateField/enum", keyword: "enum", params: { allowedValues: schema784.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -36574,7 +36718,7 @@ function validate571(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "day" || data1 === "week" || data1 === "month" || data1 === "quarter" || data1 === "year")) {
-        const err7 = { instancePath: instancePath + "/calendar_interval", schemaPath: "#/properties/calendar_interval/enum", keyword: "enum", params: { allowedValues: schema779.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/calendar_interval", schemaPath: "#/properties/calendar_interval/enum", keyword: "enum", params: { allowedValues: schema783.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -36890,10 +37034,10 @@ function validate571(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate571.errors = vErrors;
+  validate579.errors = vErrors;
   return errors === 0;
 }
-function validate574(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate582(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -36929,7 +37073,7 @@ function validate574(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err3 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema734.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema738.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -36947,16 +37091,16 @@ function validate574(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate574.errors = vErrors;
+  validate582.errors = vErrors;
   return errors === 0;
 }
-var wrapper4 = { validate: validate559 };
-function validate560(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var wrapper4 = { validate: validate567 };
+function validate568(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema766.properties, key0)) {
+      if (!func3.call(schema770.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["terms", "stats", "percentiles", "range", "histogram", "date_histogram", "filter", "children", "parent", "aggs"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -36967,56 +37111,56 @@ function validate560(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.terms !== undefined && func3.call(data, "terms")) {
-      if (!validate561(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate561.errors : append(vErrors, validate561.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.stats !== undefined && func3.call(data, "stats")) {
-      if (!validate563(data.stats, { instancePath: instancePath + "/stats", parentData: data, parentDataProperty: "stats", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.percentiles !== undefined && func3.call(data, "percentiles")) {
-      if (!validate565(data.percentiles, { instancePath: instancePath + "/percentiles", parentData: data, parentDataProperty: "percentiles", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate565.errors : append(vErrors, validate565.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.range !== undefined && func3.call(data, "range")) {
-      if (!validate567(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate567.errors : append(vErrors, validate567.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.histogram !== undefined && func3.call(data, "histogram")) {
-      if (!validate569(data.histogram, { instancePath: instancePath + "/histogram", parentData: data, parentDataProperty: "histogram", rootData, dynamicAnchors })) {
+      if (!validate569(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
         vErrors = vErrors === null ? validate569.errors : append(vErrors, validate569.errors);
         errors = vErrors.length;
       }
     }
-    if (data.date_histogram !== undefined && func3.call(data, "date_histogram")) {
-      if (!validate571(data.date_histogram, { instancePath: instancePath + "/date_histogram", parentData: data, parentDataProperty: "date_histogram", rootData, dynamicAnchors })) {
+    if (data.stats !== undefined && func3.call(data, "stats")) {
+      if (!validate571(data.stats, { instancePath: instancePath + "/stats", parentData: data, parentDataProperty: "stats", rootData, dynamicAnchors })) {
         vErrors = vErrors === null ? validate571.errors : append(vErrors, validate571.errors);
         errors = vErrors.length;
       }
     }
+    if (data.percentiles !== undefined && func3.call(data, "percentiles")) {
+      if (!validate573(data.percentiles, { instancePath: instancePath + "/percentiles", parentData: data, parentDataProperty: "percentiles", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate573.errors : append(vErrors, validate573.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.range !== undefined && func3.call(data, "range")) {
+      if (!validate575(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate575.errors : append(vErrors, validate575.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.histogram !== undefined && func3.call(data, "histogram")) {
+      if (!validate577(data.histogram, { instancePath: instancePath + "/histogram", parentData: data, parentDataProperty: "histogram", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate577.errors : append(vErrors, validate577.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.date_histogram !== undefined && func3.call(data, "date_histogram")) {
+      if (!validate579(data.date_histogram, { instancePath: instancePath + "/date_histogram", parentData: data, parentDataProperty: "date_histogram", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate579.errors : append(vErrors, validate579.errors);
+        errors = vErrors.length;
+      }
+    }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate311(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate311.errors : append(vErrors, validate311.errors);
+      if (!validate319(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
         errors = vErrors.length;
       }
     }
     if (data.children !== undefined && func3.call(data, "children")) {
-      if (!validate574(data.children, { instancePath: instancePath + "/children", parentData: data, parentDataProperty: "children", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate574.errors : append(vErrors, validate574.errors);
+      if (!validate582(data.children, { instancePath: instancePath + "/children", parentData: data, parentDataProperty: "children", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate582.errors : append(vErrors, validate582.errors);
         errors = vErrors.length;
       }
     }
     if (data.parent !== undefined && func3.call(data, "parent")) {
-      if (!validate574(data.parent, { instancePath: instancePath + "/parent", parentData: data, parentDataProperty: "parent", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate574.errors : append(vErrors, validate574.errors);
+      if (!validate582(data.parent, { instancePath: instancePath + "/parent", parentData: data, parentDataProperty: "parent", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate582.errors : append(vErrors, validate582.errors);
         errors = vErrors.length;
       }
     }
@@ -37035,10 +37179,10 @@ function validate560(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate560.errors = vErrors;
+  validate568.errors = vErrors;
   return errors === 0;
 }
-function validate559(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate567(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -37102,8 +37246,8 @@ function validate559(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     for (const key1 of Object.keys(data)) {
-      if (!validate560(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate560.errors : append(vErrors, validate560.errors);
+      if (!validate568(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
         errors = vErrors.length;
       }
     }
@@ -37116,15 +37260,15 @@ function validate559(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate559.errors = vErrors;
+  validate567.errors = vErrors;
   return errors === 0;
 }
-function validate1190(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1199(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema643.properties, key0)) {
+      if (!func3.call(schema647.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "size", "sort", "aggs", "highlight", "_source", "track_total_hits", "paged", "cursor"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -37135,8 +37279,8 @@ function validate1190(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
-      if (!validate311(data.query, { instancePath: instancePath + "/query", parentData: data, parentDataProperty: "query", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate311.errors : append(vErrors, validate311.errors);
+      if (!validate319(data.query, { instancePath: instancePath + "/query", parentData: data, parentDataProperty: "query", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
         errors = vErrors.length;
       }
     }
@@ -37173,26 +37317,26 @@ function validate1190(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
-      if (!validate498(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate498.errors : append(vErrors, validate498.errors);
+      if (!validate506(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate506.errors : append(vErrors, validate506.errors);
         errors = vErrors.length;
       }
     }
     if (data.aggs !== undefined && func3.call(data, "aggs")) {
-      if (!validate559(data.aggs, { instancePath: instancePath + "/aggs", parentData: data, parentDataProperty: "aggs", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate559.errors : append(vErrors, validate559.errors);
+      if (!validate567(data.aggs, { instancePath: instancePath + "/aggs", parentData: data, parentDataProperty: "aggs", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate567.errors : append(vErrors, validate567.errors);
         errors = vErrors.length;
       }
     }
     if (data.highlight !== undefined && func3.call(data, "highlight")) {
-      if (!validate537(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate537.errors : append(vErrors, validate537.errors);
+      if (!validate545(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate545.errors : append(vErrors, validate545.errors);
         errors = vErrors.length;
       }
     }
     if (data._source !== undefined && func3.call(data, "_source")) {
-      if (!validate541(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate541.errors : append(vErrors, validate541.errors);
+      if (!validate549(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate549.errors : append(vErrors, validate549.errors);
         errors = vErrors.length;
       }
     }
@@ -37331,24 +37475,24 @@ function validate1190(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1190.errors = vErrors;
+  validate1199.errors = vErrors;
   return errors === 0;
 }
-function validate1189(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1198(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1190(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1190.errors : append(vErrors, validate1190.errors);
+  if (!validate1199(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1199.errors : append(vErrors, validate1199.errors);
     errors = vErrors.length;
   }
-  validate1189.errors = vErrors;
+  validate1198.errors = vErrors;
   return errors === 0;
 }
-var checkSearchResult = validate1197;
-var schema1022 = { type: "object", additionalProperties: false, required: ["value", "relation"], properties: { value: { type: "integer", minimum: 0 }, relation: { type: "string", enum: ["eq", "gte"] } } };
-var schema1023 = { type: "object", additionalProperties: false, required: ["objectId", "relation", "planId", "revision", "etag", "score"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, relation: { $ref: "#/$defs/Relation" }, planId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, parentId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, score: { type: ["number", "null"] }, sort: { type: "array", items: { type: ["string", "number", "boolean", "null"] } }, source: { type: "object", additionalProperties: true }, highlight: { type: "object", additionalProperties: { type: "array", items: { type: "string" } } }, innerHits: { type: "object", additionalProperties: { $ref: "#/$defs/SearchInnerResult" } } } };
-var wrapper5 = { validate: validate991 };
-function validate992(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSearchResult = validate1206;
+var schema1026 = { type: "object", additionalProperties: false, required: ["value", "relation"], properties: { value: { type: "integer", minimum: 0 }, relation: { type: "string", enum: ["eq", "gte"] } } };
+var schema1027 = { type: "object", additionalProperties: false, required: ["objectId", "relation", "planId", "revision", "etag", "score"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, relation: { $ref: "#/$defs/Relation" }, planId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, parentId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, score: { type: ["number", "null"] }, sort: { type: "array", items: { type: ["string", "number", "boolean", "null"] } }, source: { type: "object", additionalProperties: true }, highlight: { type: "object", additionalProperties: { type: "array", items: { type: "string" } } }, innerHits: { type: "object", additionalProperties: { $ref: "#/$defs/SearchInnerResult" } } } };
+var wrapper5 = { validate: validate999 };
+function validate1000(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -37448,7 +37592,7 @@ function validate992(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data2 === "eq" || data2 === "gte")) {
-            const err9 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema1022.properties.relation.enum }, message: "must be equal to one of the allowed values" };
+            const err9 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema1026.properties.relation.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err9];
             } else {
@@ -37544,10 +37688,10 @@ function validate992(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate992.errors = vErrors;
+  validate1000.errors = vErrors;
   return errors === 0;
 }
-function validate991(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate999(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -37606,7 +37750,7 @@ function validate991(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1023.properties, key0)) {
+      if (!func3.call(schema1027.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "relation", "planId", "_org", "parentId", "revision", "etag", "score", "sort", "source", "highlight", "innerHits"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -37668,7 +37812,7 @@ function validate991(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "plan" || data1 === "planCostShare" || data1 === "linkedPlanService" || data1 === "linkedService" || data1 === "planserviceCostShare" || data1 === "benefit" || data1 === "planCostShares" || data1 === "linkedPlanServices" || data1 === "planserviceCostShares" || data1 === "benefits")) {
-        const err12 = { instancePath: instancePath + "/relation", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema680.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/relation", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema684.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -37854,7 +37998,7 @@ function validate991(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.score !== undefined && func3.call(data, "score")) {
       let data7 = data.score;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        const err30 = { instancePath: instancePath + "/score", schemaPath: "#/properties/score/type", keyword: "type", params: { type: schema1023.properties.score.type }, message: "must be number,null" };
+        const err30 = { instancePath: instancePath + "/score", schemaPath: "#/properties/score/type", keyword: "type", params: { type: schema1027.properties.score.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err30];
         } else {
@@ -37870,7 +38014,7 @@ function validate991(data, { instancePath = "", parentData, parentDataProperty, 
         for (let i0 = 0;i0 < len0; i0++) {
           let data9 = data8[i0];
           if (typeof data9 !== "string" && !(typeof data9 == "number" && isFinite(data9)) && typeof data9 !== "boolean" && data9 !== null) {
-            const err31 = { instancePath: instancePath + "/sort/" + i0, schemaPath: "#/properties/sort/items/type", keyword: "type", params: { type: schema1023.properties.sort.items.type }, message: "must be string,number,boolean,null" };
+            const err31 = { instancePath: instancePath + "/sort/" + i0, schemaPath: "#/properties/sort/items/type", keyword: "type", params: { type: schema1027.properties.sort.items.type }, message: "must be string,number,boolean,null" };
             if (vErrors === null) {
               vErrors = [err31];
             } else {
@@ -37943,8 +38087,8 @@ function validate991(data, { instancePath = "", parentData, parentDataProperty, 
       let data14 = data.innerHits;
       if (data14 && typeof data14 == "object" && !Array.isArray(data14)) {
         for (const key2 of Object.keys(data14)) {
-          if (!validate992(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate992.errors : append(vErrors, validate992.errors);
+          if (!validate1000(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate1000.errors : append(vErrors, validate1000.errors);
             errors = vErrors.length;
           }
         }
@@ -37967,13 +38111,13 @@ function validate991(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate991.errors = vErrors;
+  validate999.errors = vErrors;
   return errors === 0;
 }
-var schema1034 = { type: "object", additionalProperties: false, properties: { buckets: { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { $ref: "#/$defs/SearchBucket" } } }, otherDocCount: { type: "integer", minimum: 0 }, docCount: { type: "integer", minimum: 0 }, count: { type: "integer", minimum: 0 }, min: { type: ["number", "null"] }, max: { type: ["number", "null"] }, avg: { type: ["number", "null"] }, sum: { type: "number" }, percentiles: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { type: "object", additionalProperties: false, required: ["percent", "value"], properties: { percent: { type: "number", minimum: 0, maximum: 100 }, value: { type: ["number", "null"] } } } } }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
-var schema1035 = { type: "object", additionalProperties: false, required: ["key", "docCount"], properties: { key: { type: ["string", "number", "boolean"] }, from: { type: "number" }, to: { type: "number" }, docCount: { type: "integer", minimum: 0 }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
-var wrapper6 = { validate: validate995 };
-function validate997(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema1038 = { type: "object", additionalProperties: false, properties: { buckets: { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { $ref: "#/$defs/SearchBucket" } } }, otherDocCount: { type: "integer", minimum: 0 }, docCount: { type: "integer", minimum: 0 }, count: { type: "integer", minimum: 0 }, min: { type: ["number", "null"] }, max: { type: ["number", "null"] }, avg: { type: ["number", "null"] }, sum: { type: "number" }, percentiles: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { type: "object", additionalProperties: false, required: ["percent", "value"], properties: { percent: { type: "number", minimum: 0, maximum: 100 }, value: { type: ["number", "null"] } } } } }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
+var schema1039 = { type: "object", additionalProperties: false, required: ["key", "docCount"], properties: { key: { type: ["string", "number", "boolean"] }, from: { type: "number" }, to: { type: "number" }, docCount: { type: "integer", minimum: 0 }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
+var wrapper6 = { validate: validate1003 };
+function validate1005(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -38009,7 +38153,7 @@ function validate997(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.key !== undefined && func3.call(data, "key")) {
       let data0 = data.key;
       if (typeof data0 !== "string" && !(typeof data0 == "number" && isFinite(data0)) && typeof data0 !== "boolean") {
-        const err3 = { instancePath: instancePath + "/key", schemaPath: "#/properties/key/type", keyword: "type", params: { type: schema1035.properties.key.type }, message: "must be string,number,boolean" };
+        const err3 = { instancePath: instancePath + "/key", schemaPath: "#/properties/key/type", keyword: "type", params: { type: schema1039.properties.key.type }, message: "must be string,number,boolean" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -38080,15 +38224,15 @@ function validate997(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate997.errors = vErrors;
+  validate1005.errors = vErrors;
   return errors === 0;
 }
-function validate996(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1004(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1034.properties, key0)) {
+      if (!func3.call(schema1038.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["buckets", "otherDocCount", "docCount", "count", "min", "max", "avg", "sum", "percentiles", "aggregations"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -38128,8 +38272,8 @@ function validate996(data, { instancePath = "", parentData, parentDataProperty, 
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate997(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate997.errors : append(vErrors, validate997.errors);
+            if (!validate1005(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate1005.errors : append(vErrors, validate1005.errors);
               errors = vErrors.length;
             }
           }
@@ -38238,7 +38382,7 @@ function validate996(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.min !== undefined && func3.call(data, "min")) {
       let data5 = data.min;
       if (!(typeof data5 == "number" && isFinite(data5)) && data5 !== null) {
-        const err11 = { instancePath: instancePath + "/min", schemaPath: "#/properties/min/type", keyword: "type", params: { type: schema1034.properties.min.type }, message: "must be number,null" };
+        const err11 = { instancePath: instancePath + "/min", schemaPath: "#/properties/min/type", keyword: "type", params: { type: schema1038.properties.min.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -38250,7 +38394,7 @@ function validate996(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.max !== undefined && func3.call(data, "max")) {
       let data6 = data.max;
       if (!(typeof data6 == "number" && isFinite(data6)) && data6 !== null) {
-        const err12 = { instancePath: instancePath + "/max", schemaPath: "#/properties/max/type", keyword: "type", params: { type: schema1034.properties.max.type }, message: "must be number,null" };
+        const err12 = { instancePath: instancePath + "/max", schemaPath: "#/properties/max/type", keyword: "type", params: { type: schema1038.properties.max.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -38262,7 +38406,7 @@ function validate996(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.avg !== undefined && func3.call(data, "avg")) {
       let data7 = data.avg;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        const err13 = { instancePath: instancePath + "/avg", schemaPath: "#/properties/avg/type", keyword: "type", params: { type: schema1034.properties.avg.type }, message: "must be number,null" };
+        const err13 = { instancePath: instancePath + "/avg", schemaPath: "#/properties/avg/type", keyword: "type", params: { type: schema1038.properties.avg.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -38378,7 +38522,7 @@ function validate996(data, { instancePath = "", parentData, parentDataProperty, 
               if (data10.value !== undefined && func3.call(data10, "value")) {
                 let data12 = data10.value;
                 if (!(typeof data12 == "number" && isFinite(data12)) && data12 !== null) {
-                  const err22 = { instancePath: instancePath + "/percentiles/" + i1 + "/value", schemaPath: "#/properties/percentiles/else/items/properties/value/type", keyword: "type", params: { type: schema1034.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" };
+                  const err22 = { instancePath: instancePath + "/percentiles/" + i1 + "/value", schemaPath: "#/properties/percentiles/else/items/properties/value/type", keyword: "type", params: { type: schema1038.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" };
                   if (vErrors === null) {
                     vErrors = [err22];
                   } else {
@@ -38445,16 +38589,16 @@ function validate996(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate996.errors = vErrors;
+  validate1004.errors = vErrors;
   return errors === 0;
 }
-function validate995(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1003(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!validate996(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate996.errors : append(vErrors, validate996.errors);
+      if (!validate1004(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate1004.errors : append(vErrors, validate1004.errors);
         errors = vErrors.length;
       }
     }
@@ -38467,10 +38611,10 @@ function validate995(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate995.errors = vErrors;
+  validate1003.errors = vErrors;
   return errors === 0;
 }
-function validate1198(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1207(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -38638,7 +38782,7 @@ function validate1198(data, { instancePath = "", parentData, parentDataProperty,
             errors++;
           }
           if (!(data6 === "eq" || data6 === "gte")) {
-            const err15 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema1022.properties.relation.enum }, message: "must be equal to one of the allowed values" };
+            const err15 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema1026.properties.relation.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err15];
             } else {
@@ -38687,8 +38831,8 @@ function validate1198(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data7)) {
           const len1 = data7.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate991(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate991.errors : append(vErrors, validate991.errors);
+            if (!validate999(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate999.errors : append(vErrors, validate999.errors);
               errors = vErrors.length;
             }
           }
@@ -38726,8 +38870,8 @@ function validate1198(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.aggregations !== undefined && func3.call(data, "aggregations")) {
-      if (!validate995(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate995.errors : append(vErrors, validate995.errors);
+      if (!validate1003(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate1003.errors : append(vErrors, validate1003.errors);
         errors = vErrors.length;
       }
     }
@@ -38751,21 +38895,21 @@ function validate1198(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1198.errors = vErrors;
+  validate1207.errors = vErrors;
   return errors === 0;
 }
-function validate1197(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1206(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1198(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1198.errors : append(vErrors, validate1198.errors);
+  if (!validate1207(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1207.errors : append(vErrors, validate1207.errors);
     errors = vErrors.length;
   }
-  validate1197.errors = vErrors;
+  validate1206.errors = vErrors;
   return errors === 0;
 }
-var checkState = validate1202;
-function validate1202(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkState = validate1211;
+function validate1211(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -38796,12 +38940,12 @@ function validate1202(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1202.errors = vErrors;
+  validate1211.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryInclude = validate1069;
-var schema1107 = { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["meant"] } } };
-function validate1069(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryInclude = validate1078;
+var schema1112 = { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["meant"] } } };
+function validate1078(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -38843,7 +38987,7 @@ function validate1069(data, { instancePath = "", parentData, parentDataProperty,
           errors++;
         }
         if (!(data0 === "meant")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1107.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1112.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -38884,11 +39028,11 @@ function validate1069(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1069.errors = vErrors;
+  validate1078.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryLimit = validate1070;
-function validate1070(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryLimit = validate1079;
+function validate1079(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -38920,11 +39064,11 @@ function validate1070(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1070.errors = vErrors;
+  validate1079.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestions = validate1203;
-function validate1203(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestions = validate1212;
+function validate1212(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -39302,11 +39446,11 @@ function validate1203(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1203.errors = vErrors;
+  validate1212.errors = vErrors;
   return errors === 0;
 }
-var checkWords = validate1204;
-function validate1204(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkWords = validate1213;
+function validate1213(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -39346,11 +39490,11 @@ function validate1204(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1204.errors = vErrors;
+  validate1213.errors = vErrors;
   return errors === 0;
 }
-var checkWorkQueue = validate1205;
-function validate1205(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkWorkQueue = validate1214;
+function validate1214(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -39363,7 +39507,7 @@ function validate1205(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "search" || data === "history")) {
-    const err1 = { instancePath, schemaPath: "components#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema592.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "components#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema596.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -39371,7 +39515,7 @@ function validate1205(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1205.errors = vErrors;
+  validate1214.errors = vErrors;
   return errors === 0;
 }
 var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
@@ -39423,6 +39567,7 @@ var checkListPositionsQueryAge2 = /* @__PURE__ */ listFaults(checkListPositionsQ
 var checkListPositionsQueryExchange2 = /* @__PURE__ */ listFaults(checkListPositionsQueryExchange, patternWords);
 var checkListPositionsQueryMarket2 = /* @__PURE__ */ listFaults(checkListPositionsQueryMarket, patternWords);
 var checkListPositionsQueryQuarter2 = /* @__PURE__ */ listFaults(checkListPositionsQueryQuarter, patternWords);
+var checkListPositionsQueryWhatIfPercent2 = /* @__PURE__ */ listFaults(checkListPositionsQueryWhatIfPercent, patternWords);
 var checkLocation2 = /* @__PURE__ */ listFaults(checkLocation, patternWords);
 var checkMarketDeclaration2 = /* @__PURE__ */ listFaults(checkMarketDeclaration, patternWords);
 var checkMarketPositions2 = /* @__PURE__ */ listFaults(checkMarketPositions, patternWords);
@@ -39507,6 +39652,7 @@ export {
   checkListPositionsQueryExchange2 as checkListPositionsQueryExchange,
   checkListPositionsQueryMarket2 as checkListPositionsQueryMarket,
   checkListPositionsQueryQuarter2 as checkListPositionsQueryQuarter,
+  checkListPositionsQueryWhatIfPercent2 as checkListPositionsQueryWhatIfPercent,
   checkLocation2 as checkLocation,
   checkMarketDeclaration2 as checkMarketDeclaration,
   checkMarketPositions2 as checkMarketPositions,
