@@ -20,6 +20,9 @@ interface Placed extends Dependent {
   readonly above: number | undefined;
 }
 
+const isBook = ({ table }: CensusRow): boolean => table.purpose === 'book';
+const nameHead = (row: CensusRow): string => (isBook(row) ? 'client' : 'employee');
+
 /** Bounds the comparisons of names for each dependent. */
 const maxCompared = 100;
 
@@ -29,16 +32,16 @@ export function findFamilies(sheets: readonly (readonly CensusRow[])[], notes: s
   // Some files give every person an id of their own.
   const areLinked = dependents.some(({ row }) => byKey.has(row.key));
   const areAllBelow = dependents.every(({ above }) => above === families.length - 1);
-  let isAnyByOrder = false;
+  let byOrder: CensusRow | undefined;
   for (const dependent of dependents) {
     const { row, above: at = -1 } = dependent;
     const [linked, above] = [byKey.get(row.key), families[at]];
     if (linked !== undefined) linked.dependents.push(dependent);
     else if (row.key !== '' && (areLinked || !continuesId(dependent, above)))
-      row.refuse(row.keyColumn, 'is not an employee in this file');
-    else if (above === undefined) row.refuse('relationship', 'has no employee above it');
+      row.refuse(row.table.keyColumn, `is not ${isBook(row) ? 'a client' : 'an employee'} in this file`);
+    else if (above === undefined) row.refuse('relationship', `has no ${nameHead(row)} above it`);
     else {
-      isAnyByOrder = true;
+      byOrder = row;
       above.dependents.push(dependent);
       // In a list that is sorted by name, or has its employees first, the order says nothing.
       const others = areAllBelow ? families.slice(-maxCompared) : families.slice(at + 1, at + 2);
@@ -47,11 +50,15 @@ export function findFamilies(sheets: readonly (readonly CensusRow[])[], notes: s
         : others.find((each) => sharesName(row, each.row));
       if (namesake === undefined) continue;
       const both = `${above.row.place.row} or ${namesake.row.place.row}`;
-      row.refuse('relationship', `could belong to the employee in row ${both}: add the column "Employee ID"`);
+      row.refuse(
+        'relationship',
+        `could belong to the ${nameHead(row)} in row ${both}: add the column "Family ID"`,
+      );
       namesake.dependents.push(dependent);
     }
   }
-  if (isAnyByOrder) notes.push('Each dependent is taken to belong to the employee above.');
+  if (byOrder !== undefined)
+    notes.push(`Each dependent is taken to belong to the ${nameHead(byOrder)} above.`);
   return families;
 }
 
@@ -77,6 +84,7 @@ function sortRows(sheets: readonly (readonly CensusRow[])[]) {
       const mayBeEmployee =
         !row.hasDependentBeside && (!row.table.namesEmployees || (row.key !== '' && !isKnown));
       if (stated === 'self' || (stated === 'unstated' && mayBeEmployee)) {
+        if (row.hasOtherBeside) row.refuse('relationship', 'does not fit the dependent in this row');
         above = addEmployee(row);
         continue;
       }
@@ -95,9 +103,9 @@ function sortRows(sheets: readonly (readonly CensusRow[])[]) {
 }
 
 function refuseTwins(one: CensusRow, other: CensusRow): void {
-  const column = one.key === '' || one.key !== other.key ? 'birth' : one.keyColumn;
+  const column = one.key === '' || one.key !== other.key ? 'birth' : one.table.keyColumn;
   const toProblem = ({ place }: CensusRow) =>
-    `is also the employee in row ${place.row}: list each person once, with their relationship`;
+    `is also the ${nameHead(one)} in row ${place.row}: list each person once, with their relationship`;
   other.refuse(column, toProblem(one));
   one.refuse(column, toProblem(other));
 }

@@ -167,7 +167,6 @@ test.each([
   [['Status,Term Date,Age', 'Active,1/1/2020,40'], 'row 2, Term Date: "1/1/2020" is before'],
   [['Status,Rel,Age', 'Active,EE,40', 'Retired,SP,66'], 'row 3, Rel: "SP" has a status'],
   [['Name,Status,Age', 'A,Furloughed,40'], 'row 2, Status: "Furloughed"'],
-  [['Name,# of Children,Age', 'A,3,40'], '# of Children: this column is not understood'],
   [['Name,Spouse Name,Age,Spouse DOB', 'A,B,40,'], 'row 2, Spouse DOB: is empty'],
   [['Name,Rel,Age', 'Maria de la Cruz,,'], 'row 2, Age: is empty'],
 ])('names what could make a premium wrong in %j', async (lines, problem) => {

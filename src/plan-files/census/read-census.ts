@@ -1,14 +1,14 @@
 /** Reads an employer's census from a CSV file or a workbook, and puts dependents with their employees. */
-import { ExplainedError } from '../../lib/explained-error.ts';
 import { maxEmployees } from '../../plan/group-faults.ts';
 import { independentAge } from '../../plan/household.ts';
 import type { GroupEmployee, GroupQuoteRequest } from '../../plan/types.ts';
-import { type NamedFile, nameOf } from '../sheets/decode.ts';
-import { openTables } from '../sheets/table.ts';
-import { CensusRow, type Member } from './census-row.ts';
-import { type CensusTable, openCensusTable } from './census-table.ts';
-import { mayMatter } from './columns.ts';
+import type { NamedFile } from '../sheets/decode.ts';
+import type { CensusRow, Member } from './census-row.ts';
+import { findDeparture, readElection } from './eligibility.ts';
 import { type Family, findFamilies } from './families.ts';
+import { readOfferCells } from './offer-cells.ts';
+import { type Corrections, type OpenCensus, openCensus } from './open-census.ts';
+import type { LeftOut, Review } from './review.ts';
 import type { Coverage, Relationship } from './values.ts';
 
 export interface CensusEmployee {
@@ -28,117 +28,111 @@ export interface Census {
   readonly problems: readonly string[];
   /** What was assumed or skipped. */
   readonly notes: readonly string[];
+  /** The employees and dependents who waive or are not eligible. */
+  readonly leftOut: readonly LeftOut[];
+  readonly review: Review;
+}
+
+/** What is collected while families are read. */
+interface Remarks {
+  readonly notes: string[];
+  readonly leftOut: LeftOut[];
 }
 
 /**
  * Reads only what a kind of quote needs. A family with an unreadable cell is left out whole, so that none is underpriced.
  *
  * @param effectiveDate on which ages count
- * @throws {ExplainedError} if the file is no census, or nobody in it can be quoted
+ * @throws {ReviewError} if a column needs the user's decision, or nobody can be quoted
+ * @throws {ExplainedError} if the file is no census
  */
 export async function readCensus(
-  file: NamedFile,
+  source: NamedFile,
   kind: GroupQuoteRequest['kind'],
   effectiveDate: string,
+  corrections: Corrections = {},
 ): Promise<Census> {
-  const name = nameOf(file);
-  const tables: CensusTable[] = [];
-  for (const table of (await openTables(file)) ?? []) {
-    const opened = await openCensusTable(table, effectiveDate);
-    if (opened !== undefined) tables.push(opened);
+  const opened = await openCensus(source, kind, effectiveDate, corrections);
+  const { file, sheets, notes } = opened;
+  if (kind === 'ichra') {
+    opened.require(['zipCode', 'county'], '"ZIP code" or "County" for an ICHRA');
+    opened.require(
+      ['income', 'yearlyPay', 'monthlyPay', 'hourlyPay', 'pay'],
+      '"Annual salary" or "Hourly rate" for an ICHRA',
+    );
   }
-  checkColumns(name, tables, kind);
-  const notes: string[] = [];
-  const rows = tables.map((table) => table.rows.map((row) => new CensusRow(table, row)));
-  const footers = new Set(rows.flat().filter(({ isFooter }) => isFooter));
-  for (const { place } of footers) notes.push(`Row ${place.row} is skipped as a total or a remark.`);
-  const families = findFamilies(
-    rows.map((all) => all.filter((row) => !footers.has(row))),
-    notes,
-  );
-  checkFamilies(name, families);
+  const families = findFamilies(sheets, notes);
+  checkFamilies(opened, families);
+  const remarks: Remarks = { notes, leftOut: [] };
   const employees = families.map((family): CensusEmployee => {
     const { place, id, name } = family.row;
-    return {
-      row: place.row,
-      id,
-      name,
-      ...(kind === 'ichra' ? readOffer(family) : readEnrollment(family, notes)),
-    };
+    return { row: place.row, id, name, ...readFamily(family, remarks) };
   });
-  const unused = tables.flatMap(({ unusedTitles }) => unusedTitles);
-  if (unused.length > 0) notes.push(`These columns are not used: ${[...new Set(unused)].join(', ')}.`);
-  const problems = [
-    ...unused
-      .filter((title) => mayMatter(title, kind))
-      .map(
-        (title) =>
-          `${name}, ${title}: this column is not understood, but may change the result. Rename or remove it.`,
-      ),
-    ...rows.flat().flatMap((row) => row.problems),
-  ];
+  const problems = sheets.flat().flatMap((row) => row.problems);
   if (employees.every(({ facts }) => facts === undefined))
-    throw new ExplainedError([`No employee in ${name} can be quoted.`, ...problems.slice(0, 3)].join(' '));
-  return { file: name, employees, problems, notes };
-}
-
-function checkColumns(file: string, tables: readonly CensusTable[], kind: GroupQuoteRequest['kind']): void {
-  const require = (columns: readonly string[], wanted: string) => {
-    if (!tables.some(({ titles }) => columns.some((column) => titles.has(column))))
-      throw new ExplainedError(`${file} needs a header row with ${wanted}.`);
-  };
-  require(['birth', 'age'], '"Date of birth" or "Age", and another column such as "Name" or "Relationship"');
-  if (kind !== 'ichra') return;
-  require(['zipCode', 'county'], '"ZIP code" or "County" for an ICHRA');
-  require([
-    'income',
-    'yearlyPay',
-    'monthlyPay',
-    'hourlyPay',
-    'pay',
-  ], '"Annual salary" or "Hourly rate" for an ICHRA');
-}
-
-function checkFamilies(file: string, families: readonly Family[]): void {
-  if (families.length === 0)
-    throw new ExplainedError(`${file} has no employee. Mark each one as EE under "Relationship".`);
-  if (families.length > maxEmployees)
-    throw new ExplainedError(`${file} has more than 5,000 employees. Split it into several files.`);
-  const sheets = new Set(families.map(({ row }) => row.place.sheet ?? row.place.file));
-  if (sheets.size > 1)
-    throw new ExplainedError(
-      `${file} has employees in ${[...sheets].join(' and ')}. Keep them in one sheet.`,
+    opened.stop([`No employee in ${file} can be quoted.`, ...problems.slice(0, 3)].join(' '));
+  if (sheets.some(([row]) => row?.table.named.has('pay') && !row.table.named.has('payType')))
+    notes.push(
+      'Where the file states no unit, pay below $100 is read as hourly, and pay from $15,000 as yearly.',
     );
+  return { file, employees, problems, ...remarks, review: opened.review() };
+}
+
+function checkFamilies({ file, stop }: OpenCensus, families: readonly Family[]): void {
+  if (families.length === 0) stop(`${file} has no employee. Mark each one as EE under "Relationship".`);
+  if (families.length > maxEmployees)
+    stop(`${file} has more than 5,000 employees. Split it into several files.`);
+  const sheets = new Set(families.map(({ row }) => row.place.sheet ?? row.place.file));
+  if (sheets.size > 1) stop(`${file} has employees in ${[...sheets].join(' and ')}. Keep them in one sheet.`);
 }
 
 type Outcome = Pick<CensusEmployee, 'facts' | 'leftOut'>;
 
+function readFamily(family: Family, remarks: Remarks): Outcome {
+  const { row } = family;
+  const leaveOut = (leftOut: 'Waived' | 'Not eligible', reason: string) => {
+    remarks.leftOut.push({
+      row: row.place.row,
+      name: row.name,
+      reason: `${leftOut.toLowerCase()}, because ${reason}`,
+    });
+    return { leftOut };
+  };
+  const departure = findDeparture(row);
+  if (departure !== undefined) return leaveOut('Not eligible', departure);
+  if (row.table.purpose === 'ichra') return readOffer(row);
+  const { coverage, reason } = readElection(row, 'self');
+  return coverage === 'waived' ? leaveOut('Waived', reason) : readEnrollment(family, coverage, remarks);
+}
+
 /** An offer is tested for the employee alone, and also for one who waives it. */
-function readOffer({ row }: Family): Outcome {
-  if (row.hasLeft) return { leftOut: 'Not eligible' };
+function readOffer(row: CensusRow): Outcome {
   const employee = row.readMember('self', false);
-  const offer = row.readOffer();
+  const offer = readOfferCells(row.cells, row.table.named);
   if (employee === undefined || row.problems.length > 0) return { leftOut: 'Unreadable' };
   return { facts: { ...offer, people: [employee] } };
 }
 
-function readEnrollment(family: Family, notes: string[]): Outcome {
+function readEnrollment(family: Family, coverage: Coverage, { notes, leftOut }: Remarks): Outcome {
   const { row, dependents } = family;
-  if (row.hasLeft) return { leftOut: 'Not eligible' };
-  const coverage = row.readCoverage();
-  if (coverage === 'waived') return { leftOut: 'Waived' };
   const employee = row.readMember('self', true);
-  const others = readDependents(family, (relationship) => {
-    if (coverage !== 'employee' && coverage !== (relationship === 'spouse' ? 'children' : 'spouse'))
-      return true;
-    notes.push(`Row ${row.place.row}: a dependent is left out, whom the coverage tier does not include.`);
+  const others = readDependents(family, ({ relationship, hasWaived, ...who }) => {
+    const isInTier =
+      coverage !== 'employee' && coverage !== (relationship === 'spouse' ? 'children' : 'spouse');
+    if (isInTier && !hasWaived) return true;
+    if (!hasWaived)
+      notes.push(`Row ${row.place.row}: a dependent is left out, whom the coverage tier does not include.`);
+    leftOut.push({
+      ...who,
+      reason: `a ${relationship} who ${hasWaived ? 'waives' : 'is not in the coverage tier'}`,
+    });
     return false;
   });
   const isReadable = [family, ...dependents].every((each) => each.row.problems.length === 0);
   if (employee === undefined || !isReadable) return { leftOut: 'Unreadable' };
   if (!fitsTier(others, coverage)) {
     row.refuse(
-      'coverage',
+      readElection(row, 'self').column,
       'does not fit the dependents who are listed: correct it, or add their dates of birth',
     );
     return { leftOut: 'Unreadable' };
@@ -148,16 +142,25 @@ function readEnrollment(family: Family, notes: string[]): Outcome {
   return { facts: { people: [employee, ...others] } };
 }
 
-function readDependents(
-  { row, dependents }: Family,
-  isCovered: (relationship: Relationship) => boolean,
-): Member[] {
-  const members = row.readRelatives().filter(({ relationship }) => isCovered(relationship));
+interface Listed extends Omit<LeftOut, 'reason'> {
+  readonly relationship: Relationship;
+  readonly hasWaived: boolean;
+}
+
+function readDependents({ row, dependents }: Family, isCovered: (dependent: Listed) => boolean): Member[] {
+  const members: Member[] = row
+    .listRelatives()
+    .filter(({ name, relationship, hasWaived }) =>
+      isCovered({ row: row.place.row, name, relationship, hasWaived }),
+    )
+    .flatMap(({ read }) => read());
   const seen = new Set<string>();
   for (const { row: own, relationship } of dependents) {
-    if (relationship === undefined || own.readCoverage() === 'waived' || !isCovered(relationship)) continue;
+    if (relationship === undefined) continue;
+    const hasWaived = readElection(own, relationship).coverage === 'waived';
+    if (!isCovered({ row: own.place.row, name: own.dependentName, relationship, hasWaived })) continue;
     // A spouse may be retired and still enroll.
-    if (own.hasLeft)
+    if (findDeparture(own) !== undefined)
       own.refuse('relationship', 'has a status that may end their coverage: clear it, or remove the row');
     // Twins look alike in rows that have only the employee's name.
     const isNamed = own.name !== row.name || own.table.hasDependentColumns;

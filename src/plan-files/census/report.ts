@@ -5,6 +5,7 @@ import { parseObjectId } from '../../plan/id.ts';
 import type { GroupQuote, GroupQuoteItem } from '../../plan/types.ts';
 import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../sheets/sheet.ts';
 import type { Census, CensusEmployee } from './read-census.ts';
+import { describeLeftOut, listReadings } from './review.ts';
 import { listQuoted, type Terms } from './terms.ts';
 
 export interface Report {
@@ -32,7 +33,7 @@ export function listProblems(report: Report): string[] {
 }
 
 /** Such as `12 employees and 9 dependents. Left out: 1 waived.` */
-export function describeCensus(report: Report): string {
+export function describeCensus(report: Report, leftOutLabel = 'Left out'): string {
   const lines = listLines(report);
   const quoted = lines.filter(({ result }) => result !== undefined && result.error === undefined);
   const dependents = quoted.flatMap(({ facts }) => facts?.people?.slice(1) ?? []).length;
@@ -44,12 +45,14 @@ export function describeCensus(report: Report): string {
   const left = [...groupBy(reasons, (reason) => reason)].map(([reason, all]) => `${all.length} ${reason}`);
   const people =
     count(quoted.length, 'employee') + (dependents > 0 ? ` and ${count(dependents, 'dependent')}` : '');
-  return left.length === 0 ? `${people}.` : `${people}. Left out: ${left.join(', ')}.`;
+  return left.length === 0 ? `${people}.` : `${people}. ${leftOutLabel}: ${left.join(', ')}.`;
 }
 
-export function describeOffer({ kind, allowance, contribution = {} }: Terms): string {
+export function describeOffer({ terms, census }: Report): string {
+  const { kind, allowance, contribution = {} } = terms;
+  const hasOwn = census.employees.some(({ facts }) => facts?.allowance !== undefined);
   if (kind === 'ichra')
-    return `An ICHRA of ${toMoney(allowance ?? 0)} a month, unless a row has its own allowance.`;
+    return `An ICHRA of ${toMoney(allowance ?? 0)} a month${hasOwn ? ', unless an employee has another allowance' : ''}.`;
   const describe = ({ percent = 0, amount }: (typeof contribution)['employee'] = {}) =>
     amount === undefined ? `${percent}%` : `up to ${toMoney(amount)} a month`;
   return `The employer pays ${describe(contribution.employee)} for each employee and ${describe(contribution.dependents)} for their dependents.`;
@@ -63,22 +66,27 @@ const leftOutReasons = {
   'not-for-everyone': 'it is not sold to one of the families',
 } as const;
 
-/** Returns what a reader must know about the figures. */
-export function listNotes({ census, quote }: Report): string[] {
-  const { kind, leftOut = [], leftOutTotal = 0, items = [], total = 0, assumptions } = quote;
-  const unlisted = leftOutTotal - leftOut.length + total - items.length;
+/** Returns what the figures assume, for anyone who reads them. */
+export function listQuoteNotes({ quote }: Report): string[] {
   const pay =
-    "Pay stands in for household income where the file has none. Hourly pay counts for 130 hours a month, as in the IRS's rate-of-pay safe harbor.";
+    "Pay stands in for household income where the census has none. Hourly pay counts for 130 hours a month, as in the IRS's rate-of-pay safe harbor.";
+  // The API does not know of the rows that were never sent; `describeCensus` counts all.
+  const notes = quote.assumptions.filter(({ code }) => code !== 'failed-rows').map(({ text }) => text);
+  return quote.kind === 'ichra' ? [...notes, pay] : notes;
+}
+
+/** Returns what the broker must know about the figures. */
+export function listNotes(report: Report): string[] {
+  const { leftOut = [], leftOutTotal = 0, items = [], total = 0, disclaimer } = report.quote;
+  const unlisted = leftOutTotal - leftOut.length + total - items.length;
   return [
-    // The API does not know of the rows that were never sent; `describeCensus` counts all.
-    ...assumptions.filter(({ code }) => code !== 'failed-rows').map(({ text }) => text),
-    ...(kind === 'ichra' ? [pay] : []),
+    ...listQuoteNotes(report),
     ...leftOut.map(
       (plan) => `${plan.planName ?? plan.objectId} is left out: ${leftOutReasons[plan.reason]}.`,
     ),
     ...(unlisted > 0 ? [`${unlisted} more plans are not listed.`] : []),
-    ...census.notes,
-    quote.disclaimer,
+    ...report.census.notes,
+    disclaimer,
   ];
 }
 
@@ -188,8 +196,10 @@ export function toReportSheets(report: Report): Sheet[] {
   const about = toAboutSheet([
     ['Census', `${census.file}: ${describeCensus(report)}`],
     ['Effective date', terms.effectiveDate],
-    ['Offer', describeOffer(terms)],
+    ['Offer', describeOffer(report)],
     ...listNotes(report).map((note) => ['Note', note] as const),
+    ...census.leftOut.map((each) => ['Left out', describeLeftOut(each)] as const),
+    ...listReadings(census.review),
   ]);
   return [
     ...(quote.kind === 'ichra'

@@ -5,6 +5,17 @@ import type { Census } from './read-census.ts';
 /** What the employer offers. */
 export type Terms = Omit<GroupQuoteRequest, 'employees'> & { readonly effectiveDate: string };
 
+/** What a proposal shows of each plan. */
+const mainServices = [
+  'primary-care',
+  'specialist',
+  'urgent-care',
+  'emergency-room',
+  'hospital-stay',
+  'generic-drugs',
+  'preferred-brand-drugs',
+];
+
 export const listQuoted = ({ employees }: Census) => employees.filter(({ facts }) => facts !== undefined);
 
 /** Names, ids and dates of birth stay behind. */
@@ -12,5 +23,5 @@ export function toGroupRequest(census: Census, terms: Terms): GroupQuoteRequest 
   const employees = census.employees.flatMap(({ facts }) => facts ?? []);
   return terms.kind === 'ichra'
     ? { ...terms, employees }
-    : { ...terms, employees, include: ['shares'], limit: 1_000 };
+    : { ...terms, employees, services: mainServices, include: ['shares'], limit: 1_000 };
 }

@@ -15,10 +15,13 @@ function byPattern<Value>(patterns: readonly (readonly [RegExp, Value])[]) {
 
 /** The numbers are those of X12 834 enrollment files. `S` is missing: it may be a subscriber or a spouse. */
 export const readRelationship = byPattern<Relationship>([
-  [/^(?:e|ee|emp|employee|self|sub|subscriber|primary|insured|owner|18)$/, 'self'],
-  [/^(?:sp|sps|spouse|wife|husband|dp|(?:domestic|life)?partner|0?1|53)$/, 'spouse'],
   [
-    /^(?:[cd]|ch\d?|chd|dep|dependent|son|daughter|(?:step|foster|adopted|disabled|dependent)?child(?:ren|\d)?|step(?:son|daughter)|19)$/,
+    /^(?:e|ee|emp|employee|self|sub|subscriber|primary|insured|owner|client|applicant|policyholder|18)$/,
+    'self',
+  ],
+  [/^(?:[wh]|sp|sps|spouse|wife|husband|dp|(?:domestic|life)?partner|0?1|53)$/, 'spouse'],
+  [
+    /^(?:[cd]|ch\d?|chd|dep|dependent|son|daughter|(?:step|foster|adopted|disabled|dependent|natural|biological)?child(?:ren|\d|step|foster|adopted|disabled|natural|biological)?|step(?:son|daughter)|19)$/,
     'dependent',
   ],
 ]);
@@ -46,12 +49,12 @@ const employeeAnd = (others: string) => new RegExp(`^(?:${employee}(?:and|plus)?
 
 export const readCoverage = byPattern<Coverage>([
   [
-    /^(?:w[cpo]?|waiv.*|declin.*|opt(?:ed)?out|no?|false|none|nocoverage|notenroll.*|ne|ineligible|noteligible)$/,
+    /^(?:w[cpo]?|waiv.*|dec|declin.*|opt(?:ed)?out|no?|false|none|nocoverage|notenroll.*|ne|ineligible|noteligible)$/,
     'waived',
   ],
-  [new RegExp(`^(?:${employee}(?:only)?|eo|single|individual)$`), 'employee'],
+  [new RegExp(`^(?:${employee}(?:only)?|eo|ind|single|individual)$`), 'employee'],
   [employeeAnd('s|sp|spouse|(?:domestic)?partner'), 'spouse'],
-  [employeeAnd('[1-9]?(?:c|ch|child|children)'), 'children'],
+  [employeeAnd('[1-9]?(?:c|ch|cn|child|children)'), 'children'],
   [employeeAnd('sc|spch|spouse(?:and)?child(?:ren)?'), 'spouse and children'],
   [employeeAnd('1|one'), 'one'],
   [employeeAnd('f|fam|family|[2-9](?:ormore)?|dependents?'), 'family'],
@@ -62,16 +65,33 @@ export const readCoverage = byPattern<Coverage>([
 export const readWaived = (text: string): boolean | undefined =>
   /^(?:[wx]$|waiv|declin)/i.test(text) || readYesNo(text);
 
-/** A column `Status` may also be about hours, pay or marriage. */
-export const readStatus = byPattern<'active' | 'waived' | 'left'>([
+/** A column `Status` may also be about hours, pay or marriage. A code may come first: `T - Terminated`. */
+export const readStatus = (text: string) => readStatusWords(text.replace(/^[a-z] - /i, ''));
+
+const readStatusWords = byPattern<'active' | 'waived' | 'left'>([
   [/^(?:w$|waiv|declin)/, 'waived'],
-  [/^(?:t$|term|inactive|resign|retire|separated$|deceased|contract|1099|ineligible|noteligible)/, 'left'],
+  [
+    /^(?:t$|term|inactive|resign|retire|separated$|deceased|dismissed|laidoff|former|cancel|lapsed|contract|1099|ineligible|noteligible)/,
+    'left',
+  ],
   [/^(?:a|l|e|ee|ft|pt|f|p|s|m|loa|single|married|divorced|widowed)$/, 'active'],
   [
-    /^(?:active|full|part|(?:on)?leave|cobra|eligible|enroll|employe|regular|current|new|salar|hourly|(?:non)?exempt)/,
+    /^(?:active|full|part|(?:on)?leave|cobra|eligible|enroll|effectuated|employe|regular|current|new|salar|hourly|(?:non)?exempt)/,
     'active',
   ],
 ]);
+
+/** Whether a text, which may be a remark, says that someone has left or is not an employee. */
+export const saysGone = (text: string): boolean =>
+  /\b(?:terminat(?:ed|ion)|termed|term|inactiv[eoa]|archived|off\W?boarded|resign(?:ed|ation)|lay\W?off|retire[de]|separated|deceased|dismissed|laid off|quit|left|leaving|former|no longer|last day|furlough(?:ed)?|cancell?ed|lapsed|ineligible|not eligible|contractor|1099(?![\d.,-])|seasonal|temp|temporary|intern|cobra)\b(?![@.]\w)/i.test(
+    text,
+  ) && /[a-z]|^1099$/i.test(text);
+
+/** Finds an ID such as `12345TX0010001-01` in a text. The variant may be missing, or lack its hyphen. */
+export function findHiosId(text: string): string | undefined {
+  const [, id, variant] = /\b(\d{5}[A-Z]{2}\d{7})(?:\s?[-\u2013]?\s?(\d\d))?(?![\w-])/i.exec(text) ?? [];
+  return id && id.toUpperCase() + (variant === undefined ? '' : `-${variant}`);
+}
 
 /** Also reads ZIP+4 with a space or without a separator, whose leading zero may be lost, too. */
 export function readLongZipCode(text: string): string | undefined {
@@ -84,12 +104,22 @@ export const hoursPerYear = 130 * 12;
 
 /** Returns how many of a unit of pay are in a year. */
 export const readPayUnit = byPattern([
-  [/^(?:per|an?)?(?:h|hr|hour|hourly)$/, hoursPerYear],
+  [/^(?:per|an?)?(?:h|hr|hour|hourly|hourlyrate|paidbythehour|hourlynonexempt)$/, hoursPerYear],
   [/^(?:per|a)?(?:wk|week|weekly)$/, 52],
   [/^(?:biweekly|every(?:2|two)weeks|everyotherweek)$/, 26],
   [/^(?:semimonthly|twiceamonth)$/, 24],
   [/^(?:per|a)?(?:mo|month|monthly)$/, 12],
+  [/^(?:per|a)?(?:qtr|quarter|quarterly)$/, 4],
   [/^(?:per|a)?(?:yr|year|yearly|annual|annually|annum)$/, 1],
+]);
+
+/** Reads a unit of pay, or a kind of pay that has none, such as `Salary` or `Non-exempt`. */
+export const readPayType = (text: string): number | 'salary' | 'unstated' | undefined =>
+  readPayUnit(text) ?? readPayKind(text);
+
+const readPayKind = byPattern<'salary' | 'unstated'>([
+  [/^(?:s$|salar|exempt$|commission)/, 'salary'],
+  [/^(?:nonexempt|regular|w2)$/, 'unstated'],
 ]);
 
 export interface Pay {
@@ -98,9 +128,10 @@ export interface Pay {
   readonly timesPerYear: number | undefined;
 }
 
-/** Reads `$52,000`, `52k` or `$20.50/hr`. */
+/** Reads `$52,000`, `52000.00 USD`, `52k` or `$20.50/hr`. */
 export function readPay(text: string, notation: Notation): Pay | undefined {
-  const [, number = '', thousands, unit = ''] = /^([^a-z/]+(?:e\+\d+)?)(k\b)?(.*)$/i.exec(text) ?? [];
+  const [, number = '', thousands, unit = ''] =
+    /^([^a-z/]+(?:e\+\d+)?)(k\b)?(.*)$/i.exec(text.replace(/\s*\bUSD\b\s*/i, '')) ?? [];
   const amount = readAmount(number.trim(), notation);
   const timesPerYear = readPayUnit(unit);
   if (amount === undefined || (unit !== '' && timesPerYear === undefined)) return undefined;

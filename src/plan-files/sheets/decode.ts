@@ -87,6 +87,23 @@ export async function* requireUtf8(source: Chunks): AsyncGenerator<string, void,
   yield decode();
 }
 
+/** Such a file is converted in memory. */
+const maxWindowsBytes = 64 * 2 ** 20;
+
+/** Returns a text file that is not in Unicode as UTF-8, taking it for Windows-1252, which Excel saves as "CSV". */
+export async function fromWindows1252(file: NamedFile): Promise<NamedFile | undefined> {
+  if (file.size > maxWindowsBytes) return undefined;
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  // Workbooks, archives and UTF-16 have zeros.
+  if (bytes.includes(0) || toHex(bytes.subarray(0, 3)) === 'efbbbf') return undefined;
+  try {
+    new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return undefined;
+  } catch {
+    return new File([new TextDecoder('windows-1252').decode(bytes)], nameOf(file));
+  }
+}
+
 /** Reads until `isEnough` of the beginning. Returns the beginning, and the whole source including it. */
 export async function peek(
   source: Chunks,

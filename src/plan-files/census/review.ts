@@ -1,0 +1,70 @@
+/** How a file's columns were read, for the user to check and correct. */
+import { ExplainedError } from '../../lib/explained-error.ts';
+import type { SavedCorrections } from './corrections.ts';
+
+export interface ReviewedValue {
+  readonly text: string;
+  /** One of the column's `choices`, or the user's correction. */
+  readonly readAs?: string | undefined;
+  readonly isUnreadable: boolean;
+  readonly isCorrected: boolean;
+}
+
+export interface ReviewedColumn {
+  /** The header, or `column F` if that is blank or repeated. Corrections name a column by this. */
+  readonly header: string;
+  /** A label such as `date of birth`. Undefined if the column is not used. */
+  readonly meaning: string | undefined;
+  /** What the meaning, or the lack of one, comes from. */
+  readonly source: 'header' | 'values' | 'correction';
+  /** Every value of a column with `choices`, and otherwise a few. Unreadable and corrected ones come first. */
+  readonly values: readonly ReviewedValue[];
+  /** What each value can be corrected to, in a column of statuses or the like. */
+  readonly choices?: readonly string[] | undefined;
+  /** Why nothing is quoted until the user decides, and the meaning that is most likely. */
+  readonly question?: { readonly text: string; readonly suggestion: string | undefined } | undefined;
+}
+
+/** `corrections` are all that were applied. */
+export interface Review extends SavedCorrections {
+  readonly file: string;
+  readonly columns: readonly ReviewedColumn[];
+  /** Whether some corrections were saved ones. */
+  readonly usesSaved: boolean;
+}
+
+/** Someone who is in the file, but not in the result. */
+export interface LeftOut {
+  readonly row: number;
+  readonly name: string;
+  readonly reason: string;
+}
+
+/** The file has a table, but cannot be used as it was read. A correction may help. */
+export class ReviewError extends ExplainedError {
+  readonly review: Review;
+
+  constructor(message: string, review: Review) {
+    super(message);
+    this.review = review;
+  }
+}
+
+export function describeReading({ meaning, source, question }: ReviewedColumn): string {
+  if (question !== undefined) return 'needs your decision';
+  if (meaning === undefined) return source === 'correction' ? 'ignored, as you chose' : 'not used';
+  return meaning + { header: '', values: ', judging by its values', correction: ', as you chose' }[source];
+}
+
+export const describeLeftOut = ({ row, name, reason }: LeftOut): string =>
+  `Row ${row}${name && `, ${name}`}: ${reason}.`;
+
+/** Returns a line for each column and each corrected value, for a workbook. It quotes no cells of other people. */
+export function listReadings({ columns, corrections }: Review): (readonly [string, string])[] {
+  return [
+    ...columns.map((column) => ['Column', `${column.header}: ${describeReading(column)}`] as const),
+    ...corrections.flatMap(({ header, value, meaning }) =>
+      value === undefined ? [] : [['Correction', `${header}: "${value}" is read as "${meaning}"`] as const],
+    ),
+  ];
+}
