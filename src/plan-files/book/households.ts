@@ -1,0 +1,102 @@
+/** Finds the rows of a client list that belong together. */
+import { adultAge, independentAge } from '../../plan/household.ts';
+import type { CensusRow } from '../census/census-row.ts';
+import { toPlain } from '../census/corrections.ts';
+import { type Family, findFamilies } from '../census/families.ts';
+
+/** What a household has only one of. */
+const sharedColumns = ['zipCode', 'county', 'plan', 'income', 'yearlyPay', 'monthlyPay', 'pay'];
+
+const textIn = (row: CensusRow, column: string): string => toPlain(row.cells.text(column));
+const hasFacts = (row: CensusRow): boolean => sharedColumns.some((column) => textIn(row, column) !== '');
+const isComplete = (row: CensusRow): boolean =>
+  textIn(row, 'plan') !== '' && textIn(row, 'zipCode') + textIn(row, 'county') !== '';
+
+const differ = (one: CensusRow, other: CensusRow, columns = sharedColumns): boolean =>
+  columns.some((column) => {
+    const texts = [textIn(one, column), textIn(other, column)];
+    return !texts.includes('') && texts[0] !== texts[1];
+  });
+
+const listsSeveral = (row: CensusRow): boolean =>
+  row.readMembers(undefined).length + row.listRelatives().length > 1;
+
+const toLine = ({ source }: CensusRow): string => JSON.stringify(source.cells);
+
+const toLastName = ({ name }: CensusRow): string | undefined =>
+  toPlain(name).split(',')[0]?.split(' ').at(-1);
+
+/** With relationships, a list is read like a census. Without them, rows belong together by their ID or name. */
+export function findHouseholds(sheets: readonly (readonly CensusRow[])[], notes: string[]): Family[] {
+  if (sheets.some(([row]) => row?.table.named.has('relationship'))) return findFamilies(sheets, notes);
+  return sheets.flatMap((rows) => groupRows(rows, notes));
+}
+
+function groupRows(rows: readonly CensusRow[], notes: string[]): Family[] {
+  const households: Family[] = [];
+  const byKey = new Map<string, Family>();
+  const hasRowPerPerson = !rows.some(listsSeveral);
+  const keys = rows.map(({ key }) => key).filter(Boolean);
+  const areLinked = new Set(keys).size < keys.length;
+  let above: Family | undefined;
+  for (const row of rows) {
+    const key = row.key === '' ? toPlain(row.name) : `#${row.key}`;
+    const continues = key === '' || (row.key === '' && key === toPlain(above?.row.name ?? ''));
+    const known = continues ? above : byKey.get(key);
+    if (known !== undefined && !isOtherClient(row, known.row)) {
+      checkTwins(row, known);
+      known.dependents.push({ row, relationship: undefined });
+      above = known;
+      continue;
+    }
+    if (known !== undefined && key !== '' && row.birth === known.row.birth && !differ(row, known.row))
+      for (const each of toLine(row) === toLine(known.row) ? [row] : [row, known.row]) refuseRepeat(each);
+    else if (known !== undefined && key !== '')
+      notes.push(
+        `Rows ${known.row.place.row} and ${row.place.row} name the same client, but are quoted apart.`,
+      );
+    else if (above !== undefined && hasRowPerPerson && !areLinked) checkNeighbors(row, above.row);
+    above = { row, dependents: [] };
+    households.push(above);
+    byKey.set(key, above);
+  }
+  return households;
+}
+
+/** Two clients may have the same name, or none. */
+function isOtherClient(row: CensusRow, head: CensusRow): boolean {
+  if (!isComplete(row) || !isComplete(head)) return false;
+  if (listsSeveral(row) || listsSeveral(head)) return true;
+  if (row.key !== '') return false;
+  return row.name === '' ? differ(row, head) : differ(row, head, ['zipCode', 'county']);
+}
+
+/** Bounds the comparisons for each row. A larger household is refused anyway. */
+const maxCompared = 20;
+
+function checkTwins(row: CensusRow, { row: head, dependents }: Family): void {
+  const isFirst = toLine(row) === toLine(head) && row.cells.has('birth');
+  const isListed = dependents.slice(0, maxCompared).some((each) => toLine(each.row) === toLine(row));
+  // Children may be twins, and a couple may be of one age, but hardly born on one day.
+  if (isFirst || (isListed && row.name !== head.name && row.name !== '')) refuseRepeat(row);
+}
+
+const refuseRepeat = (row: CensusRow) =>
+  row.refuse(row.cells.has('birth') ? 'birth' : 'age', 'lists a person who is also in another row');
+
+/** People with names of their own may be one household, which only a column can tell. */
+function checkNeighbors(row: CensusRow, above: CensusRow): void {
+  const isYoung = row
+    .readMembers(undefined)
+    .some(({ age }) => age < (hasFacts(row) ? adultAge : independentAge));
+  const areAlike =
+    (isYoung || (row.name !== '' && toLastName(row) === toLastName(above))) &&
+    sharedColumns.every((column) => ['', textIn(above, column)].includes(textIn(row, column)));
+  if (row.table.named.has('familyId') || row.birth === '' || (hasFacts(row) && !areAlike)) return;
+  const column = ['name', 'lastName', 'firstName', 'id'].find((each) => row.cells.has(each)) ?? 'plan';
+  const toProblem = ({ place }: CensusRow) =>
+    `may be in one household with row ${place.row}: add a column "Family ID" or "Relationship"`;
+  row.refuse(column, toProblem(above));
+  // An adult of another name is more likely a client whose row is incomplete.
+  if (areAlike) above.refuse(column, toProblem(row));
+}

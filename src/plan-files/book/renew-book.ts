@@ -1,0 +1,114 @@
+/** Asks for each client's renewal, as the plan finder does for one. No premium is calculated here. */
+import { parseObjectId, splitVariant, toObjectId } from '../../plan/id.ts';
+import { fromCents, toCents } from '../../plan/money.ts';
+import type { Quote, QuoteRequest, Renewal } from '../../plan/types.ts';
+import type { Book, Client, Household } from './read-book.ts';
+
+/** Answers `POST /v1/quotes`, with the reason if the request is invalid. It throws if no client can be quoted. */
+export type AskQuote = (request: QuoteRequest) => Promise<Quote | { readonly refusal: string }>;
+
+export interface Renewed {
+  readonly client: Client;
+  /** Why there is no quote. */
+  readonly problems: readonly string[];
+  readonly request?: QuoteRequest;
+  /** Its only item is the cheapest plan of the current plan's metal level. */
+  readonly quote?: Quote & { readonly renewal: Renewal };
+}
+
+export interface Renewals {
+  readonly book: Book;
+  /** Largest increase first, then unknown changes, then clients without a quote. */
+  readonly rows: readonly Renewed[];
+}
+
+type PreviousPlan = NonNullable<Quote['previousPlans']>[number];
+
+/** Half of the searches that an organization may run at once by default. The first quote in a county is one. */
+const concurrency = 8;
+const runLength = 20;
+
+export async function renewBook(
+  book: Book,
+  ask: AskQuote,
+  onProgress?: (done: number) => void,
+): Promise<Renewals> {
+  const { file, planYear, clients } = book;
+  const plans = new Map<string, PreviousPlan>();
+
+  /** The answer lists all of the county's plans, so most clients need no request of their own for this. */
+  async function findPlan({ zipCode, county }: Household, id: string) {
+    const key = id.toLowerCase();
+    if (plans.has(key)) return plans.get(key);
+    const place = { ...(zipCode && { zipCode }), ...(county && { county }) };
+    const answer = await ask({
+      ...place,
+      planYear,
+      people: [{ age: 40 }],
+      include: ['previousPlans'],
+      limit: 0,
+    });
+    if ('refusal' in answer) return answer;
+    for (const plan of answer.previousPlans ?? []) plans.set(toPlanId(plan.objectId).toLowerCase(), plan);
+    const missing = `"${id}" is not among the stored ${planYear - 1} health plans in ${answer.countyName}.`;
+    return plans.get(key) ?? { refusal: missing };
+  }
+
+  async function renew(client: Client): Promise<Renewed> {
+    const { household, problems, row } = client;
+    const fail = (reason?: string) => ({ client, problems: [`${file} row ${row}: ${reason}`] });
+    if (household === undefined) return { client, problems };
+    const { standardId, variant } = splitVariant(toPlanId(client.planId));
+    const plan = await findPlan(household, standardId);
+    if (plan === undefined || 'refusal' in plan) return fail(plan?.refusal);
+    const request: QuoteRequest = {
+      ...household,
+      planYear,
+      currentPlan: addVariant(plan.objectId, variant),
+      ...(plan.metalLevel !== undefined && { filter: { metalLevel: [plan.metalLevel] } }),
+      limit: plan.metalLevel === undefined ? 0 : 1,
+    };
+    const quote = await ask(request);
+    if ('refusal' in quote) return fail(quote.refusal);
+    const { renewal } = quote;
+    return renewal
+      ? { client, problems, request, quote: { ...quote, renewal } }
+      : fail('The answer has no renewal.');
+  }
+
+  const rows: Renewed[] = [];
+  const waiting = toRuns(clients);
+  const work = async () => {
+    for (let run = waiting.pop(); run !== undefined; run = waiting.pop()) {
+      for (const client of run) {
+        rows.push(await renew(client));
+        onProgress?.(rows.length);
+      }
+    }
+  };
+  await Promise.all(Array.from({ length: concurrency }, work)).finally(() => waiting.splice(0));
+  const toRank = (row: Renewed) => findIncrease(row) ?? (row.quote ? -1e12 : -2e12);
+  return { book, rows: rows.sort((a, b) => toRank(b) - toRank(a) || a.client.row - b.client.row) };
+}
+
+/** The first quote in a county waits for its plans. With neighbors in one run, the other runs go on meanwhile. */
+function toRuns(clients: readonly Client[]): Client[][] {
+  const toPlace = ({ household }: Client) => household?.county ?? household?.zipCode ?? '';
+  const sorted = clients.toSorted((a, b) => toPlace(a).localeCompare(toPlace(b)));
+  return Array.from({ length: Math.ceil(sorted.length / runLength) }, (_, at) =>
+    sorted.slice(at * runLength, (at + 1) * runLength),
+  );
+}
+
+export const toPlanId = (objectId: string): string => parseObjectId(objectId)?.id ?? objectId;
+
+function addVariant(objectId: string, variant: string | undefined): string {
+  const parts = parseObjectId(objectId);
+  return parts && variant ? toObjectId(parts.org, `${parts.id}-${variant}`, parts.planYear) : objectId;
+}
+
+/** The change in the monthly premium after the credit; undefined if either year's is unknown. */
+export function findIncrease({ quote }: Renewed): number | undefined {
+  const [before, now] = [quote?.renewal.previous.netPremium, quote?.renewal.netPremium];
+  return before === undefined || now === undefined ? undefined : fromCents(toCents(now) - toCents(before));
+}
