@@ -23,6 +23,7 @@ const clientCommands: Commands = {
   import: async () => (await import('./import.ts')).importPlans,
   export: async () => (await import('./export.ts')).exportPlans,
   census: async () => (await import('./census.ts')).census,
+  renewals: async () => (await import('./renewals.ts')).renewals,
   console: async () => (await import('./console.ts')).devConsole,
 };
 

@@ -1,7 +1,6 @@
 import { CliError } from '../../local/cli-error.ts';
 import { onInterrupt } from '../../local/interrupt.ts';
 import { defineCommand, UsageError, type Values } from '../../src/commands/command.ts';
-import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import { toMoney } from '../../src/plan/cost-sharing.ts';
 import type { GroupQuote } from '../../src/plan/types.ts';
@@ -15,10 +14,9 @@ import {
 } from '../../src/plan-files/census/report.ts';
 import { type Terms, toGroupRequest } from '../../src/plan-files/census/terms.ts';
 import { readAmount, readDay } from '../../src/plan-files/sheets/cells.ts';
-import { writeWorkbook } from '../../src/plan-files/sheets/write-workbook.ts';
+import { openFiles } from '../census/files.ts';
+import { printLines, readWithReview, reviewOptions, shorten } from '../census/review.ts';
 import { explainRefusal, fromOption, openQuoter } from '../quote/quoter.ts';
-import { userPath } from '../user-path.ts';
-import { writeWhole } from '../write-whole.ts';
 import { apiOptions } from './api-options.ts';
 
 const options = {
@@ -35,12 +33,11 @@ const options = {
   },
   dependents: { value: 'SHARE', text: "Small group: the same for each employee's dependents together." },
   ichra: { value: 'AMOUNT', text: 'Tests an ICHRA with this monthly allowance instead.' },
+  ...reviewOptions,
   org: { value: 'ORG', text: 'Quotes the plans of this organization.' },
   ...fromOption,
   ...apiOptions,
 } as const;
-
-const maxPrinted = 20;
 
 export const census = defineCommand(
   'census',
@@ -51,33 +48,28 @@ export const census = defineCommand(
       'workbook. Names and dates of birth are never sent to the API.',
     operands: [['FILE', 'The census, as CSV or xlsx. examples/census.csv shows the usual columns.']],
     options,
-    exitCodes: '1 if a row could not be used or no plan was found; the workbook is still written.',
+    exitCodes:
+      '1 if a column needs your decision. Also 1 if a row could not be used or no plan was found; the workbook is then still written.',
     examples: [
       'census examples/census.csv --effective 2027-01-01 --zip 77002 --employee 75% --out quote.xlsx',
       'census examples/census.csv --effective 2027-01-01 --ichra 400 --out ichra.xlsx',
     ],
   },
-  async ({ values, operands: [path, ...others], env }) => {
-    if (path === undefined || others.length > 0) throw new UsageError('Name one census file.');
-    if (!values.out?.endsWith('.xlsx')) throw new UsageError('Name the workbook: --out quote.xlsx.');
+  async ({ values, operands, env }) => {
     const terms = readTerms(values);
-    const [file, out] = [Bun.file(userPath(path)), userPath(values.out)];
-    if (out === file.name) throw new UsageError('--out would overwrite the census. Name another file.');
-    if (!(await file.exists())) throw new CliError(`There is no file ${file.name}.`);
+    const { file, out, write } = await openFiles('census', operands, values.out);
     const signal = onInterrupt();
-    const read = await readCensus(file, terms.kind, terms.effectiveDate).catch((cause) => {
-      throw cause instanceof ExplainedError ? new CliError(cause.message, { cause }) : cause;
-    });
+    const read = await readWithReview(values, (corrections) =>
+      readCensus(file, terms.kind, terms.effectiveDate, corrections),
+    );
     const quoter = await openQuoter(values, env, signal);
     const response = await quoter.post('/v1/group-quotes', toGroupRequest(read, terms));
     if (!response.ok) throw new CliError(`The census was not quoted: ${await explainRefusal(response)}`);
     const report = { census: read, terms, quote: (await response.json()) as GroupQuote };
-    const workbook = await writeWorkbook(toReportSheets(report));
-    await writeWhole(out, signal, async (written) => void (await Bun.write(written, workbook)));
+    await write(toReportSheets(report), signal);
 
     const problems = listProblems(report);
-    for (const line of [...shorten(problems), ...shorten(listNotes(report))])
-      console.error(toPrintable(line));
+    printLines([...shorten(problems), ...shorten(listNotes(report))]);
     for (const line of [describeCensus(report), summarize(report)]) console.log(toPrintable(line));
     console.error(`The quote is in ${out}.`);
     return problems.length > 0 || report.quote.total === 0 ? 1 : 0;
@@ -122,11 +114,6 @@ function readShare(option: string, text = '0') {
   } else if (number === 0 || number > 100 || (number > 1 && /^\$|\.\d\d$/.test(text)))
     return { amount: number };
   throw new UsageError(`${option} takes a percentage such as 75%, or monthly dollars such as 75.00.`);
-}
-
-function shorten(lines: readonly string[]): readonly string[] {
-  const more = lines.length - maxPrinted;
-  return more > 0 ? [...lines.slice(0, maxPrinted), `The workbook lists ${more} more.`] : lines;
 }
 
 function summarize({ quote }: Report): string {

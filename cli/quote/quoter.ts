@@ -4,11 +4,11 @@ import { chooseInstance, type Environment } from '../../local/instance.ts';
 import { defaultAccount } from '../../local/issuer/account.ts';
 import { isProduction } from '../../local/program.ts';
 import { type Options, UsageError } from '../../src/commands/command.ts';
+import { describeProblem } from '../../src/lib/describe-problem.ts';
 import { Failure } from '../../src/lib/failure.ts';
 import { createPublishedApi } from '../../src/published/fetch.ts';
 import type { ReadFile } from '../../src/published/folder.ts';
 import { readFrom } from '../../src/published/read-source.ts';
-import type { components } from '../../src/routes/generated/types.ts';
 import { userPath } from '../user-path.ts';
 
 export const fromOption = {
@@ -39,10 +39,23 @@ export async function openQuoter(source: Source, env: Environment, signal: Abort
     import('../commands/api-options.ts'),
     import('../import/api.ts'),
   ]);
-  const api = openApi(source, chooseInstance(env), env);
+  const opened = openApi(source, chooseInstance(env), env);
+  const api = { ...opened, newToken: reuseToken(opened.newToken) };
   return {
     origin: `from Planbase at ${api.url}`,
     post: (path, body) => send(api, 'POST', path, body, signal),
+  };
+}
+
+const tokenReuseMs = 30_000;
+
+/** A book has a request for each client, and identity providers limit how many tokens they issue. */
+function reuseToken(newToken: () => Promise<string>): () => Promise<string> {
+  let last: { readonly token: Promise<string>; readonly untilMs: number } | undefined;
+  return () => {
+    if (last === undefined || last.untilMs < Date.now())
+      last = { token: newToken(), untilMs: Date.now() + tokenReuseMs };
+    return last.token;
   };
 }
 
@@ -81,10 +94,5 @@ async function openPublished(readFile: ReadFile, toOrigin: (date: string) => str
 
 /** Says in one line why a request was refused. */
 export async function explainRefusal(response: Response): Promise<string> {
-  // A proxy may respond with something other than a problem.
-  const problem = (await response.json().catch(() => ({}))) as Partial<components['schemas']['Problem']>;
-  const { detail = `HTTP ${response.status}.`, errors: [first] = [] } = problem;
-  return first === undefined || first.detail === detail
-    ? detail
-    : `${first.pointer?.slice(1) || 'The request'} ${first.detail}.`;
+  return describeProblem(await response.json().catch(() => undefined), response.status);
 }

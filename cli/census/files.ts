@@ -1,0 +1,25 @@
+/** The spreadsheet that `census` and `renewals` read, and the workbook that they write. */
+import { CliError } from '../../local/cli-error.ts';
+import { UsageError } from '../../src/commands/command.ts';
+import type { Sheet } from '../../src/plan-files/sheets/sheet.ts';
+import { writeWorkbook } from '../../src/plan-files/sheets/write-workbook.ts';
+import { userPath } from '../user-path.ts';
+import { writeWhole } from '../write-whole.ts';
+
+/** @param noun what the spreadsheet is, such as `census` */
+export async function openFiles(
+  noun: string,
+  [path, ...others]: readonly string[],
+  name: string | undefined,
+) {
+  if (path === undefined || others.length > 0) throw new UsageError(`Name one ${noun} file.`);
+  if (!name?.endsWith('.xlsx')) throw new UsageError('Name the workbook: --out quote.xlsx.');
+  const [file, out] = [Bun.file(userPath(path)), userPath(name)];
+  if (out === file.name) throw new UsageError(`--out would overwrite the ${noun}. Name another file.`);
+  if (!(await file.exists())) throw new CliError(`There is no file ${file.name}.`);
+  const write = async (sheets: readonly Sheet[], signal: AbortSignal) => {
+    const workbook = await writeWorkbook(sheets);
+    await writeWhole(out, signal, async (written) => void (await Bun.write(written, workbook)));
+  };
+  return { file, out, write };
+}

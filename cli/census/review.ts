@@ -1,0 +1,135 @@
+/** The review of a spreadsheet's columns in the terminal, for `census` and `renewals`. */
+import { CliError } from '../../local/cli-error.ts';
+import { table } from '../../local/print.ts';
+import { type Options, UsageError, type Values } from '../../src/commands/command.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
+import { addSaved, type Correction, ignore, parseSaved } from '../../src/plan-files/census/corrections.ts';
+import type { Corrections } from '../../src/plan-files/census/open-census.ts';
+import {
+  describeLeftOut,
+  describeReading,
+  type LeftOut,
+  type Review,
+  ReviewError,
+  type ReviewedColumn,
+} from '../../src/plan-files/census/review.ts';
+import { userPath } from '../user-path.ts';
+
+export const reviewOptions = {
+  column: {
+    value: 'HEADER=MEANING',
+    isRepeated: true,
+    text: "Says what a column means, such as 'Medical=coverage' or 'Wife=spouse date of birth'.",
+  },
+  ignore: { value: 'HEADER', isRepeated: true, text: 'Ignores a column.' },
+  value: {
+    value: 'HEADER:OLD=NEW',
+    isRepeated: true,
+    text: "Reads a value as another, such as 'Status:Furloughed=Active'.",
+  },
+  corrections: {
+    value: 'FILE',
+    text: 'Saves the three options above in this file, and applies those that it has for the same headers.',
+  },
+} as const satisfies Options;
+
+const maxPrinted = 20;
+const maxCellLength = 40;
+
+/** Reads a file with the user's corrections, prints how it was read, and saves the corrections if they suffice. */
+export async function readWithReview<Read extends { review: Review; leftOut: readonly LeftOut[] }>(
+  values: Values<typeof reviewOptions>,
+  read: (corrections: Corrections) => Promise<Read>,
+): Promise<Read> {
+  const given = listCorrections(values);
+  const store = values.corrections === undefined ? undefined : Bun.file(userPath(values.corrections));
+  const saved = (await store?.exists()) ? parseSaved((await store?.text()) ?? '') : [];
+  if (saved === undefined)
+    throw new CliError(`${store?.name} is not a file of corrections. Name another file.`);
+  const result = await read({ given, saved }).catch((cause) => {
+    if (!(cause instanceof ReviewError)) throw cause;
+    printLines(describeColumns(cause.review));
+    throw new CliError([cause.message, ...listRemedies(cause.review, true)].map(toPrintable).join('\n'), {
+      cause,
+    });
+  });
+  const { review, leftOut } = result;
+  printLines([
+    ...describeColumns(review),
+    ...(leftOut.length > 0 ? ['Left out:', ...shorten(leftOut.map(describeLeftOut)).map(indent)] : []),
+    ...listRemedies(review, false),
+  ]);
+  if (store !== undefined && given.length > 0)
+    await Bun.write(store, `${JSON.stringify(addSaved(saved, review), undefined, 2)}\n`);
+  return result;
+}
+
+function listCorrections(values: Values<typeof reviewOptions>): Correction[] {
+  const columns = values.column.map((text) => {
+    const [, header, meaning] = /^(.+)=(.+)$/s.exec(text) ?? [];
+    if (header === undefined || meaning === undefined)
+      throw new UsageError("--column takes a header and its meaning, such as 'Medical=coverage'.");
+    return { header, meaning };
+  });
+  const cells = values.value.map((text) => {
+    const [, header, value, meaning] = /^(.+):(.*)=(.*)$/s.exec(text) ?? [];
+    if (header === undefined || value === undefined || meaning === undefined)
+      throw new UsageError(
+        "--value takes a header, a value and its replacement, such as 'Status:LOA=Active'.",
+      );
+    return { header, value, meaning };
+  });
+  return [...columns, ...values.ignore.map((header) => ({ header, meaning: ignore })), ...cells];
+}
+
+const indent = (line: string): string => `  ${line}`;
+
+function describeColumns({ file, columns, usesSaved }: Review): string[] {
+  const clip = (text: string) =>
+    toPrintable(text.length > maxCellLength ? `${text.slice(0, maxCellLength)}…` : text);
+  const listValues = ({ values }: ReviewedColumn) =>
+    values
+      .slice(0, 5)
+      .map(({ text, readAs }) =>
+        readAs && readAs.toLowerCase() !== text.toLowerCase() ? `${clip(text)} (${readAs})` : clip(text),
+      )
+      .join(' | ');
+  const rows = columns.map((column) => [
+    toPrintable(column.header),
+    describeReading(column),
+    listValues(column),
+  ]);
+  return [
+    `How ${file} was read${usesSaved ? ', with saved corrections' : ''}:`,
+    ...table([['Column', 'Read as', 'Values'], ...rows])
+      .split('\n')
+      .map(indent),
+  ];
+}
+
+/** Quotes an argument for a POSIX shell. */
+const quote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
+
+function listRemedies({ columns }: Review, hasStopped: boolean): string[] {
+  const remedies = columns.flatMap(({ header, question, values, choices }) => {
+    if (question !== undefined)
+      return `Add --column ${quote(`${header}=${question.suggestion ?? 'MEANING'}`)} or --ignore ${quote(header)}.`;
+    const first = values.find(({ isUnreadable }) => isUnreadable);
+    if (first === undefined) return [];
+    const option = `--value ${quote(`${header}:${first.text}=NEW`)}`;
+    return `To correct a value, add ${option}${choices ? `, where NEW is one of: ${choices.join(', ')}` : ''}.`;
+  });
+  return hasStopped && remedies.length === 0
+    ? ["If a column was misread, say what it means: --column 'HEADER=MEANING'."]
+    : remedies;
+}
+
+/** Prints to standard error. Whatever a spreadsheet says stays text. */
+export function printLines(lines: readonly string[]): void {
+  for (const line of lines) console.error(toPrintable(line));
+}
+
+export function shorten(lines: readonly string[]): readonly string[] {
+  const more = lines.length - maxPrinted;
+  return more > 0 ? [...lines.slice(0, maxPrinted), `The workbook lists ${more} more.`] : lines;
+}

@@ -1,0 +1,65 @@
+import { CliError } from '../../local/cli-error.ts';
+import { onInterrupt } from '../../local/interrupt.ts';
+import { defineCommand, UsageError } from '../../src/commands/command.ts';
+import type { Quote } from '../../src/plan/types.ts';
+import { readBook } from '../../src/plan-files/book/read-book.ts';
+import { renewBook } from '../../src/plan-files/book/renew-book.ts';
+import {
+  describeRenewals,
+  listNotes,
+  listProblems,
+  toRenewalSheets,
+} from '../../src/plan-files/book/report.ts';
+import { openFiles } from '../census/files.ts';
+import { printLines, readWithReview, reviewOptions, shorten } from '../census/review.ts';
+import { explainRefusal, fromOption, openQuoter } from '../quote/quoter.ts';
+import { apiOptions } from './api-options.ts';
+
+const options = {
+  year: { value: 'YEAR', text: 'The plan year to renew for, such as 2027. Ages count on its first day.' },
+  out: { value: 'FILE', text: 'The workbook to write: .xlsx.' },
+  ...reviewOptions,
+  org: { value: 'ORG', text: 'Quotes the plans of this organization.' },
+  ...fromOption,
+  ...apiOptions,
+} as const;
+
+export const renewals = defineCommand(
+  'renewals',
+  "quote the renewals of a broker's clients",
+  {
+    purpose:
+      "Writes a workbook with a row for each client, largest increase first: both years' premiums after the tax credit, " +
+      'the successor plan, and the cheapest plan of the same metal level. Names and dates of birth are never sent to the API.',
+    operands: [['FILE', 'The clients, as CSV or xlsx. examples/clients.csv shows the usual columns.']],
+    options,
+    exitCodes:
+      '1 if a column needs your decision, or if a client could not be quoted; the workbook then has the others.',
+    examples: ['renewals examples/clients.csv --year 2027 --out renewals.xlsx'],
+  },
+  async ({ values, operands, env }) => {
+    const { year = '', org } = values;
+    if (!/^2\d{3}$/.test(year)) throw new UsageError('Give the plan year to renew for: --year 2027.');
+    const { file, out, write } = await openFiles('client list', operands, values.out);
+    const signal = onInterrupt();
+    const book = await readWithReview(values, (corrections) => readBook(file, Number(year), corrections));
+    const quoter = await openQuoter(values, env, signal);
+    const result = await renewBook(book, async (request) => {
+      // Quotes from a folder wait for nothing, so Ctrl-C would not be noticed.
+      await new Promise(setImmediate);
+      signal.throwIfAborted();
+      const response = await quoter.post('/v1/quotes', { ...request, ...(org && { org }) });
+      if (response.ok) return (await response.json()) as Quote;
+      const refusal = await explainRefusal(response);
+      if (response.status === 422) return { refusal };
+      throw new CliError(`The clients were not quoted: ${refusal}`);
+    });
+    await write(toRenewalSheets(result), signal);
+
+    const problems = listProblems(result);
+    printLines([...shorten(problems), ...shorten(listNotes(result))]);
+    console.log(describeRenewals(result));
+    console.error(`The renewals are in ${out}.`);
+    return problems.length > 0 ? 1 : 0;
+  },
+);

@@ -1,0 +1,13 @@
+interface Problem {
+  readonly detail?: string;
+  readonly errors?: readonly { readonly pointer?: string; readonly detail: string }[];
+}
+
+/** Says in one line why the API refused a request. A proxy may have replaced the body with anything. */
+export function describeProblem(body: unknown, status: number): string {
+  // Every property is optional.
+  const { detail = `HTTP ${status}.`, errors: [first] = [] } = (body ?? {}) as Problem;
+  return first === undefined || first.detail === detail
+    ? detail
+    : `${first.pointer?.slice(1) || 'The request'} ${first.detail}.`;
+}
