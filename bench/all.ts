@@ -1,4 +1,5 @@
 import type { Bench, LoneBench } from './bench.ts';
+import { bookBench } from './book.ts';
 import { countryBench } from './country.ts';
 import { dayBench } from './day.ts';
 import { failoverBench } from './failover.ts';
@@ -21,6 +22,7 @@ export const benches: readonly (Bench | LoneBench)[] = [
   dayBench,
   federalBench,
   quotesBench,
+  bookBench,
   stallsBench,
   countryBench,
   growthBench,

@@ -1,0 +1,81 @@
+/** A broker's December: `./dev renewals` with a whole book. */
+import { join } from 'node:path';
+import { table } from '../local/print.ts';
+import type { Bench, Place } from './bench.ts';
+import { writeFederalFiles } from './federal-files.ts';
+import { federal, listPlans, type StandardPlan } from './federal-market.ts';
+import { makeFolder, runImport, untilCopied } from './imports.ts';
+import { openRedis, untilProjected } from './plans.ts';
+
+const clientCount = 1_000;
+const countyCount = 50;
+const planYear = federal.planYear + 1;
+
+export const bookBench: Bench = {
+  name: 'book',
+  about: `./dev renewals with ${clientCount} clients in ${countyCount} counties, among two years of Texas plans`,
+  async run(place) {
+    const plans = listPlans().filter(({ insurer }) => insurer.state.code === 'TX');
+    const folder = await makeFolder(place);
+    const [clients, site] = [join(folder, 'clients.csv'), join(folder, 'site')];
+    await Bun.write(clients, listClients(plans).join('\n'));
+    const before = await writeFederalFiles(folder, plans);
+    for (const files of [before, await Promise.all(before.map(copyToNextYear))]) {
+      await runImport(place, files);
+      await time(place, ['publish', site, ...files]);
+    }
+    await untilProjected(openRedis(place));
+    await untilCopied(place);
+    const renew = (...options: string[]) =>
+      time(place, [
+        'renewals',
+        clients,
+        '--year',
+        `${planYear}`,
+        '--out',
+        join(folder, 'out.xlsx'),
+        ...options,
+      ]);
+    return table([
+      ['from the API, with no county in memory (aim: 10)', await renew(), 's'],
+      ['the same again', await renew(), 's'],
+      ['from a published folder (aim: 10)', await renew('--from', site), 's'],
+    ]);
+  },
+};
+
+async function copyToNextYear(path: string): Promise<string> {
+  const copy = path.replace(/\.csv$/, `-${planYear}.csv`);
+  const text = await Bun.file(path).text();
+  await Bun.write(copy, text.replaceAll(new RegExp(`\\b${federal.planYear}\\b(?!\\.)`, 'g'), `${planYear}`));
+  return copy;
+}
+
+/** The counties are spread over all rating areas, so every plan of the state is loaded. */
+function listClients(plans: readonly StandardPlan[]): string[] {
+  const { areas = [] } = plans[0]?.insurer.state ?? {};
+  const rows = Array.from({ length: clientCount }, (_, at) => {
+    const area = (at % countyCount) % areas.length;
+    const county = areas[area]?.[Math.floor((at % countyCount) / areas.length)];
+    const sold = plans.filter(
+      ({ insurer, isDental, metalLevel }) =>
+        insurer.areas.includes(area + 1) && !isDental && metalLevel !== 'Catastrophic',
+    );
+    const ages = [22 + (at % 42), 22 + (at % 39), 1 + (at % 20)].slice(0, 1 + (at % 3));
+    return `Client ${at},${county},${30_000 + 70 * at},${ages.join(' ')},${sold[at % sold.length]?.id}`;
+  });
+  return ['Client,County,Income,Ages,Current plan', ...rows];
+}
+
+/** Returns the seconds that a whole command takes. Throws unless it succeeds, so every client has a quote. */
+async function time({ devEnv, started }: Place, args: readonly string[]): Promise<string> {
+  const beganMs = performance.now();
+  const child = Bun.spawn([join(import.meta.dir, '..', 'dev'), ...args], {
+    env: devEnv,
+    stdio: ['ignore', 'ignore', 'pipe'],
+  });
+  started.defer(async () => child.kill());
+  const errors = await new Response(child.stderr).text();
+  if ((await child.exited) !== 0) throw new Error(`./dev ${args[0]} failed: ${errors.slice(-2_000)}`);
+  return ((performance.now() - beganMs) / 1_000).toFixed(1);
+}
