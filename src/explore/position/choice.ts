@@ -17,6 +17,7 @@ export const allLevels = 'all';
 
 export function readChoice(query: URLSearchParams) {
   const [age = 0] = readAges(query);
+  const [issuer, percent] = [query.get('whatIfIssuer'), Number(query.get('whatIfPercent'))];
   return {
     state: query.get('state'),
     planYear: query.get('planYear'),
@@ -26,6 +27,7 @@ export function readChoice(query: URLSearchParams) {
     metal: query.get('metal') ?? 'Silver',
     county: query.get('county') ?? '',
     hasOffExchange: query.has('exchange', 'any'),
+    whatIf: issuer && percent ? { issuer, percent } : undefined,
   };
 }
 export type Choice = ReturnType<typeof readChoice>;
@@ -60,7 +62,7 @@ export const choosePlanYear = ({ planYear }: Choice, { planYears }: Options): nu
   Number(planYear ?? planYears[0] ?? new Date().getFullYear());
 
 export function loadPositions(choice: Choice, options: Options, signal: AbortSignal) {
-  const { market, age, metal, county, hasOffExchange } = choice;
+  const { market, age, metal, county, hasOffExchange, whatIf } = choice;
   const path = { state: options.state, planYear: choosePlanYear(choice, options) };
   const query = {
     age,
@@ -68,6 +70,7 @@ export function loadPositions(choice: Choice, options: Options, signal: AbortSig
     ...(metal !== allLevels && { metalLevel: metal }),
     ...(county !== '' && { county }),
     ...(hasOffExchange && { exchange: 'any' as const }),
+    ...(whatIf && { whatIfIssuer: whatIf.issuer, whatIfPercent: whatIf.percent }),
   };
   return take(client.GET('/v1/markets/{state}/{planYear}/positions', { params: { path, query }, signal }));
 }

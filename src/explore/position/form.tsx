@@ -28,13 +28,14 @@ export function PositionForm(given: {
         label="State"
         value={choice.state ?? options.state}
         entries={[...stateCodes].map((code) => [code, toStateName(code)])}
-        resets={{ county: '', insurer: '' }}
+        resets={{ county: '', insurer: '', whatIfIssuer: '', whatIfPercent: '' }}
       />
       <Select
         name="planYear"
         label="Year"
         value={`${choosePlanYear(choice, options)}`}
         entries={toEntries(options.planYears)}
+        resets={{ whatIfIssuer: '', whatIfPercent: '' }}
       />
       <Select name="market" label="Market" value={choice.market} entries={Object.entries(markets)} />
       <div class="field">

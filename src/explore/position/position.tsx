@@ -20,6 +20,7 @@ import {
 import { PositionForm } from './form.tsx';
 import { listRows, sortRows, sorts } from './rows.ts';
 import { PositionTable } from './table.tsx';
+import { BenchmarkChanges, WhatIfForm } from './what-if.tsx';
 import { method, toPositionSheets } from './workbook.ts';
 
 const pageSize = 100;
@@ -49,23 +50,36 @@ interface Chosen {
 function Market({ query, choice, options }: Chosen) {
   // A table stays on the page until the next one is there, and must keep its own description.
   const found = useLoaded(
-    async (signal) => ({ positions: await loadPositions(choice, options, signal), choice, options }),
+    async (signal) => {
+      const [positions, stored] = await Promise.all([
+        loadPositions(choice, options, signal),
+        choice.whatIf && loadPositions({ ...choice, whatIf: undefined }, options, signal),
+      ]);
+      return { positions, stored, choice, options };
+    },
     JSON.stringify({ ...choice, state: options.state }),
   );
   const insurers = found.value?.positions.items.flatMap(({ issuer }) => issuer ?? []) ?? [];
   return (
     <>
       <PositionForm query={query} choice={choice} options={options} insurers={insurers} />
+      <WhatIfForm whatIf={choice.whatIf} insurers={insurers} shown={query.get('insurer')} />
       <Loaded of={found}>{(shown) => <Results query={query} {...shown} />}</Loaded>
     </>
   );
 }
 
-function Results({ query, choice, options, positions }: Chosen & { readonly positions: MarketPositions }) {
+interface Found {
+  readonly positions: MarketPositions;
+  /** The same without the changed rates, if there are any. */
+  readonly stored: MarketPositions | undefined;
+}
+
+function Results({ query, choice, options, positions, stored }: Chosen & Found) {
   const { state, planYear, age, assumptions } = positions;
   const insurer = query.get('insurer') ?? undefined;
   const sort = readSort(query);
-  const all = listRows(positions);
+  const all = listRows(positions, stored);
   const rows = sortRows(
     all.filter(({ plan }) => insurer === undefined || plan.issuer === insurer),
     sort,
@@ -105,6 +119,7 @@ function Results({ query, choice, options, positions }: Chosen & { readonly posi
           ))}
         </ul>
       )}
+      {stored && <BenchmarkChanges stored={stored} changed={positions} />}
       {level !== '' && (
         <PositionChart
           title={`${choice.metal} premiums by rating area`}

@@ -11,6 +11,8 @@ export interface Row {
   readonly position: Position | undefined;
   /** The number of counties in the rating area. */
   readonly areaCounties: number | undefined;
+  /** The position with the stored rates, if others are shown. */
+  readonly stored?: Position | undefined;
 }
 
 export const metalLevels = ['Catastrophic', 'Bronze', 'Silver', 'Gold', 'Platinum'];
@@ -29,12 +31,17 @@ export const nameOf = ({ planName, objectId }: Item): string => planName ?? obje
 export const nameArea = (ratingArea: number): string =>
   ratingArea === 0 ? 'Statewide' : `Area ${ratingArea}`;
 
-export function listRows({ items, ratingAreas }: MarketPositions): Row[] {
+export function listRows({ items, ratingAreas }: MarketPositions, stored?: MarketPositions): Row[] {
+  const before = new Map(stored?.items.map(({ objectId, positions }) => [objectId, positions]));
+  // Positions keep their order, unless rounding has made two premiums equal.
+  const findStored = ({ objectId, positions }: Item, at: number) =>
+    before.get(objectId)?.length === positions.length ? before.get(objectId)?.[at] : undefined;
   const sizes = new Map(ratingAreas.map(({ ratingArea, counties }) => [ratingArea, counties.length]));
   return items.flatMap((plan) =>
-    (plan.positions.length === 0 ? [undefined] : plan.positions).map((position) => ({
+    (plan.positions.length === 0 ? [undefined] : plan.positions).map((position, at) => ({
       plan,
       position,
+      stored: findStored(plan, at),
       areaCounties: position && sizes.get(position.ratingArea),
     })),
   );

@@ -30,7 +30,7 @@ export function PositionTable(given: { readonly rows: readonly Row[]; readonly p
         </thead>
         <tbody>
           {given.rows.map((row) => {
-            const { plan, position } = row;
+            const { plan, position, stored } = row;
             const { premium, rank, rankedCount, aboveLowest, aboveBenchmark: above } = position ?? {};
             const unknown = premium === undefined ? '–' : 'Unknown';
             return (
@@ -46,7 +46,12 @@ export function PositionTable(given: { readonly rows: readonly Row[]; readonly p
                   {position === undefined ? '–' : nameArea(position.ratingArea)}
                   <small>{describeReach(row)}</small>
                 </td>
-                <td data-label="Premium">{premium === undefined ? 'Unknown' : toPremium(premium)}</td>
+                <td data-label="Premium">
+                  {premium === undefined ? 'Unknown' : toPremium(premium)}
+                  {stored?.premium !== undefined && stored.premium !== premium && (
+                    <small>was {toPremium(stored.premium)}</small>
+                  )}
+                </td>
                 <td data-label="Rank">
                   {rank === undefined ? (
                     '–'
@@ -54,6 +59,9 @@ export function PositionTable(given: { readonly rows: readonly Row[]; readonly p
                     <>
                       <b>{rank}</b> of {rankedCount}
                     </>
+                  )}
+                  {stored?.rank !== undefined && stored.rank !== rank && (
+                    <small class="moved">was {stored.rank}</small>
                   )}
                   <small>{describeGap(row)}</small>
                 </td>

@@ -46,6 +46,11 @@ const rankColumns: readonly ItemColumn<Row>[] = [
   { title: 'vs. lowest', format: 'money', value: ({ position }) => position?.aboveLowest },
 ];
 
+const storedColumns: readonly ItemColumn<Row>[] = [
+  { title: 'Stored premium', format: 'money', value: ({ stored }) => stored?.premium },
+  { title: 'Rank with stored rates', value: ({ stored }) => stored?.rank },
+];
+
 const benchmarkColumns: readonly ItemColumn<Row>[] = [
   { title: 'vs. benchmark, min', format: 'money', value: ({ position }) => position?.aboveBenchmark?.min },
   { title: 'vs. benchmark, max', format: 'money', value: ({ position }) => position?.aboveBenchmark?.max },
@@ -78,7 +83,12 @@ export function toPositionSheets(
   choices: Facts,
 ): Sheet[] {
   const hasBenchmark = market === 'individual';
-  const columns = [...rankColumns, ...(hasBenchmark ? benchmarkColumns : []), ...changeColumns];
+  const columns = [
+    ...rankColumns,
+    ...(rows.some(({ stored }) => stored) ? storedColumns : []),
+    ...(hasBenchmark ? benchmarkColumns : []),
+    ...changeColumns,
+  ];
   const benchmarks = ratingAreas.flatMap(({ ratingArea, benchmarks: all }) =>
     all.flatMap(({ counties, ...benchmark }) =>
       counties.map((county) => ({ ...benchmark, ratingArea, county })),
