@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { t } from '../language/language.ts';
 import { isFramed, readToken } from '../session.ts';
 
@@ -23,20 +23,13 @@ export function PrintForm(given: {
 }) {
   const { client, broker, isComplete } = given.printout;
   const change = (changes: Partial<Printout>) => given.onChange({ ...given.printout, ...changes });
-  const [isRemembered, setRemembered] = useState(broker !== '');
-  const [startsOpen] = useState(isRemembered || readToken() !== null);
-  const remember = (isOn: boolean) => {
-    setRemembered(isOn);
-    if (isOn) localStorage.setItem(brokerKey, broker);
-    else localStorage.removeItem(brokerKey);
-  };
+  const [startsOpen] = useState(broker !== '' || readToken() !== null);
   return (
     <form
       class="print card part"
       aria-label={t('Print')}
       onSubmit={(event) => {
         event.preventDefault();
-        if (isRemembered) remember(true);
         print();
       }}
     >
@@ -67,19 +60,33 @@ export function PrintForm(given: {
             value={broker}
             onInput={(broker) => change({ broker })}
           />
-          {!isFramed && (
-            <label class="check">
-              <input type="checkbox" checked={isRemembered} onChange={() => remember(!isRemembered)} />
-              {t('Remember my name on this device')}
-            </label>
-          )}
+          <RememberName name={broker} />
         </div>
       </details>
     </form>
   );
 }
 
-function NameField(given: {
+/** Keeps the broker's name for the next proposal, if they ask for that. */
+export function RememberName({ name }: { readonly name: string }) {
+  const [isRemembered, setRemembered] = useState(() => readPrintout().broker !== '');
+  useEffect(() => {
+    if (isRemembered) localStorage.setItem(brokerKey, name);
+  }, [isRemembered, name]);
+  const toggle = () => {
+    setRemembered(!isRemembered);
+    if (isRemembered) localStorage.removeItem(brokerKey);
+  };
+  if (isFramed) return null;
+  return (
+    <label class="check">
+      <input type="checkbox" checked={isRemembered} onChange={toggle} />
+      {t('Remember my name on this device')}
+    </label>
+  );
+}
+
+export function NameField(given: {
   readonly id: string;
   readonly label: string;
   readonly value: string;

@@ -5,15 +5,22 @@ import type { Renewal } from '../../plan/types.ts';
 import { listRenewalFigures } from '../finder/figures.ts';
 import { FictionalNote, listAssumptions } from '../finder/notes.tsx';
 import type { Offer } from '../finder/quotes.ts';
-import { readShopper } from '../finder/shopper.ts';
+import { readShopper, type Shopper } from '../finder/shopper.ts';
 import { describeShopper } from '../finder/summary.ts';
-import { say, t } from '../language/language.ts';
+import { say, t, toServiceName } from '../language/language.ts';
 import { Metal, toPremium, toShownId } from '../parts.tsx';
+import { Facts } from './facts.tsx';
 import type { Printout } from './print-form.tsx';
-import { type Compared, type Comparison, findNewestQuote, listCaveats, type Row } from './rows.ts';
+import { type Cell, type Compared, type Comparison, findNewestQuote, listCaveats } from './rows.ts';
+import { SbcLinks } from './sbc-links.tsx';
 
-/** As many as fit on one page with four plans. */
+/** About as many as fit on one page. Those that were added for the client are shown however many they are. */
 const maxServices = 8;
+
+interface PrintedRow {
+  readonly name: string;
+  readonly cells: readonly Pick<Cell, 'text' | 'notes'>[];
+}
 
 interface ProposalProps extends Printout {
   readonly query: URLSearchParams;
@@ -26,9 +33,8 @@ interface ProposalProps extends Printout {
 export function Proposal(given: ProposalProps) {
   const { query, plans, rows, renewal, client, broker } = given;
   const quote = findNewestQuote(plans);
-  const services = [...rows.mainCare, ...rows.otherCare];
-  const leftOut = services.length - maxServices;
   const shopper = readShopper(query);
+  const { shown, leftOut } = chooseServices(shopper, rows, plans);
   const covered = shopper.people.filter((_, index) => quote?.people[index]?.isQuoted).map(({ age }) => age);
   // The current plan's own caveat has last year's ages.
   const renewalNotes = (renewal?.notes ?? [])
@@ -48,17 +54,7 @@ export function Proposal(given: ProposalProps) {
           ? t('Plan comparison')
           : t('Coverage proposal for {year}', { year: quote.planYear })}
       </h1>
-      <dl class="row">
-        {Object.entries(about).map(
-          ([name, text]) =>
-            text && (
-              <div key={name}>
-                <dt>{name}</dt>
-                <dd>{text}</dd>
-              </div>
-            ),
-        )}
-      </dl>
+      <Facts of={about} />
       <FictionalNote plans={plans.map(({ plan }) => plan)} />
       {renewal !== undefined && (
         <p>
@@ -84,14 +80,7 @@ export function Proposal(given: ProposalProps) {
         </thead>
         {quote !== undefined && <Premiums plans={plans} />}
         <Rows of={rows.costs.filter(({ term }) => term !== 'premium')} />
-        <Rows of={services.slice(0, maxServices)} />
-        <tbody>
-          <PlanRow name={t('Summary of Benefits and Coverage (SBC)')} plans={plans}>
-            {({ plan: { documents: { sbc } = {} } }) =>
-              sbc === undefined ? t('Ask the insurer') : <a href={sbc}>{sbc}</a>
-            }
-          </PlanRow>
-        </tbody>
+        <Rows of={shown} />
       </table>
       <p>
         <b>
@@ -100,6 +89,7 @@ export function Proposal(given: ProposalProps) {
         </b>{' '}
         {given.isComplete ? t('The complete comparison follows.') : t('Each plan’s SBC has the details.')}
       </p>
+      <SbcLinks plans={plans.map(({ name, plan }) => ({ name, url: plan.documents?.['sbc'] }))} />
       {quote !== undefined && (
         <footer>
           {[...new Set([...renewalNotes, ...listCaveats(plans), ...listAssumptions(query, quote)])].join(' ')}
@@ -110,6 +100,25 @@ export function Proposal(given: ProposalProps) {
       )}
     </article>
   );
+}
+
+function chooseServices({ services, people }: Shopper, rows: Comparison, plans: readonly Compared[]) {
+  // Insurers' names for services take several lines.
+  const all = [...rows.mainCare, ...rows.otherCare].map((row) => ({
+    ...row,
+    name: say.services.find(({ code }) => code === row.code)?.name ?? row.name,
+  }));
+  const care = people.flatMap((person) => (typeof person.care === 'string' ? [] : person.care));
+  const added = [...new Set([...services, ...care.map(({ service }) => service)])].map(
+    (code): PrintedRow =>
+      all.find((row) => row.code === code) ?? {
+        name: toServiceName(code),
+        cells: plans.map(() => ({ text: t('Not listed'), notes: [] })),
+      },
+  );
+  const others = all.filter((row) => !added.includes(row));
+  const room = Math.max(maxServices - added.length, 0);
+  return { shown: [...added, ...others.slice(0, room)], leftOut: others.length - room };
 }
 
 function findRole(objectId: string, renewal: Renewal | undefined): string | undefined {
@@ -158,7 +167,7 @@ function PlanRow(given: {
   );
 }
 
-function Rows({ of: rows }: { readonly of: readonly Row[] }) {
+function Rows({ of: rows }: { readonly of: readonly PrintedRow[] }) {
   return (
     <tbody>
       {rows.map(({ name, cells }) => (

@@ -34,6 +34,8 @@ export interface Cell {
 }
 
 export interface Row {
+  /** The code of its service, if it has one. */
+  readonly code?: string | undefined;
   readonly name: string;
   readonly term: TermName | undefined;
   readonly cells: readonly Cell[];
@@ -125,7 +127,9 @@ export function listRows(plans: readonly Compared[]): Comparison {
     ? [toRow(t('Out of network'), ({ plan }) => summarizeOutside(plan) ?? { text: '–' })]
     : [];
   const pick = (isFirst: boolean) =>
-    services.filter(({ service }) => isImportant(service) === isFirst).map(({ row }) => row);
+    services
+      .filter(({ service }) => isImportant(service) === isFirst)
+      .map(({ service, row }) => ({ ...row, code: service.code }));
   return { costs, mainCare: pick(true), otherCare: pick(false), network, about };
 }
 
