@@ -1,145 +1,105 @@
-import { useState } from 'preact/hooks';
 import exampleText from '../../../examples/census.csv' with { type: 'text' };
-import type { Terms } from '../../plan-files/census/terms.ts';
-import type { components } from '../../routes/generated/types.ts';
-import { saveFile } from '../files/session.ts';
-import { findPlaces } from '../finder/household-form.tsx';
-
-type Place = components['schemas']['Place'];
+import { FilePicker } from '../spreadsheet/file-picker.tsx';
+import { toSource } from '../spreadsheet/source.ts';
+import type { Inputs, Place, Share } from './inputs.ts';
 
 const example = new File([exampleText], 'example-census.csv', { type: 'text/csv' });
 const exampleZipCode = '77002';
 const kinds = { 'small-group': 'Small-group plans', ichra: 'Individual coverage HRA (ICHRA)' } as const;
 
-function findNextFirstOfMonth(): string {
-  const today = new Date();
-  return new Date(Date.UTC(today.getFullYear(), today.getMonth() + 1)).toISOString().slice(0, 10);
-}
-
 /** Asks for a census, and for what the employer offers. */
 export function CensusForm(given: {
+  readonly inputs: Inputs;
+  /** Those of the employer's place, if it has several. */
+  readonly counties: readonly Place[];
   readonly isBusy: boolean;
-  readonly onSubmit: (file: File, findTerms: () => Promise<Terms>) => void;
+  readonly onChange: (changes: Partial<Inputs>) => void;
+  readonly onSubmit: () => void;
 }) {
-  const [file, setFile] = useState<File>();
-  const [kind, setKind] = useState<Terms['kind']>('small-group');
-  const [choices, setChoices] = useState<readonly Place[]>([]);
-
-  const [place, setPlace] = useState('');
-  const tryExample = () => {
-    setFile(example);
-    setPlace(place || exampleZipCode);
-  };
-
-  async function findTerms(data: FormData): Promise<Terms> {
-    const read = (name: string) => `${data.get(name) ?? ''}`.trim();
-    const effectiveDate = read('effectiveDate');
-    if (kind === 'ichra') return { kind, effectiveDate, allowance: Number(read('allowance')) };
-    const places = await findPlaces(place.trim());
-    const found = places.length === 1 ? places[0] : places.find(({ county }) => county === read('county'));
-    if (places.length === 0)
-      throw new Error(`We cannot find “${place}”. Enter a ZIP code, or a city and state.`);
-    setChoices(places.length > 1 ? places : []);
-    if (found === undefined)
-      throw new Error('This place is in several counties. Choose the employer’s county.');
-    const readShare = (name: string) => ({ [read(`${name}Unit`)]: Number(read(name)) });
-    const { county, zipCode } = found;
-    return {
-      kind,
-      effectiveDate,
-      // For a ZIP code alone, the quote says whether it has assumed the county.
-      ...((zipCode === undefined || places.length > 1) && { county }),
-      ...(zipCode !== undefined && { zipCode }),
-      contribution: { employee: readShare('employee'), dependents: readShare('dependents') },
-    };
-  }
-
+  const { inputs, counties, onChange } = given;
+  const bind = (name: 'effectiveDate' | 'allowance' | 'place' | 'county') => ({
+    id: name,
+    required: true,
+    value: inputs[name],
+    onInput: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) =>
+      onChange({ [name]: currentTarget.value }),
+  });
   return (
     <form
-      class="terms card part"
+      class="terms card part screen"
       aria-label="Census and offer"
-      onDragOver={(event) => event.preventDefault()}
-      onDrop={(event) => {
-        event.preventDefault();
-        setFile(event.dataTransfer?.files[0] ?? file);
-      }}
       onSubmit={(event) => {
         event.preventDefault();
-        const data = new FormData(event.currentTarget);
-        if (file !== undefined) given.onSubmit(file, () => findTerms(data));
+        given.onSubmit();
       }}
     >
-      <div class="drop card row">
-        {file === undefined ? (
-          <span>A CSV file or workbook with a row for each employee and dependent</span>
-        ) : (
-          <b>{file.name}</b>
-        )}
-        <button class="link push" type="button" onClick={tryExample}>
-          Use an example
-        </button>
-        <button class="link" type="button" onClick={() => saveFile(example, example.name)}>
-          Save the example
-        </button>
-        <label class="button">
-          Choose a census{' '}
-          <input
-            class="hide"
-            type="file"
-            accept=".xlsx,.csv,.tsv,.txt"
-            required={file === undefined}
-            onChange={({ currentTarget }) => {
-              setFile(currentTarget.files?.[0] ?? file);
-              // So that the same file can be chosen again, once it is corrected.
-              currentTarget.value = '';
-            }}
-          />
-        </label>
-      </div>
+      <FilePicker
+        file={inputs.source?.file}
+        label="Choose a census"
+        hint="A CSV file or workbook with a row for each employee and dependent"
+        example={example}
+        onChoose={(file) =>
+          onChange({
+            source: toSource(file),
+            ...(file === example && !inputs.place && { place: exampleZipCode }),
+          })
+        }
+      />
       <fieldset class="row">
         <legend class="hide">What the employer offers</legend>
-        {(['small-group', 'ichra'] as const).map((each) => (
-          <label key={each} class="check">
-            <input type="radio" name="kind" checked={kind === each} onChange={() => setKind(each)} />
-            {kinds[each]}
+        {(['small-group', 'ichra'] as const).map((kind) => (
+          <label key={kind} class="check">
+            <input
+              type="radio"
+              name="kind"
+              checked={inputs.kind === kind}
+              onChange={() => onChange({ kind })}
+            />
+            {kinds[kind]}
           </label>
         ))}
       </fieldset>
       <div class="fields">
         <div class="field">
           <label for="effectiveDate">Effective date</label>
-          <input
-            id="effectiveDate"
-            name="effectiveDate"
-            type="date"
-            required
-            defaultValue={findNextFirstOfMonth()}
-          />
+          <input {...bind('effectiveDate')} type="date" />
         </div>
-        {kind === 'ichra' ? (
+        {inputs.kind === 'ichra' ? (
           <div class="field" key="allowance">
             <label for="allowance">Monthly allowance ($)</label>
-            <input id="allowance" name="allowance" type="number" min={0} max={100_000} step={0.01} required />
+            <input {...bind('allowance')} type="number" min={0} max={100_000} step={0.01} />
           </div>
         ) : (
           <>
             <div class="field">
               <label for="place">Employer’s ZIP code or city</label>
-              <input
-                id="place"
-                name="place"
-                required
-                maxLength={200}
-                value={place}
-                onInput={({ currentTarget }) => {
-                  setPlace(currentTarget.value);
-                  setChoices([]);
-                }}
-              />
+              <input {...bind('place')} maxLength={200} />
             </div>
-            {choices.length > 0 && <CountyField choices={choices} />}
-            <ShareField name="employee" label="Employer pays for employees" percent={50} />
-            <ShareField name="dependents" label="Employer pays for dependents" percent={0} />
+            {counties.length > 0 && (
+              <div class="field">
+                <label for="county">County</label>
+                <select {...bind('county')}>
+                  <option value="">Choose one</option>
+                  {counties.map(({ county, name }) => (
+                    <option key={county} value={county}>
+                      {name}
+                    </option>
+                  ))}
+                </select>
+              </div>
+            )}
+            <ShareField
+              name="employee"
+              label="Employer pays for employees"
+              share={inputs.employee}
+              onChange={(employee) => onChange({ employee })}
+            />
+            <ShareField
+              name="dependents"
+              label="Employer pays for dependents"
+              share={inputs.dependents}
+              onChange={(dependents) => onChange({ dependents })}
+            />
           </>
         )}
         <button type="submit" class="go" aria-disabled={given.isBusy}>
@@ -150,43 +110,31 @@ export function CensusForm(given: {
   );
 }
 
-function CountyField({ choices }: { readonly choices: readonly Place[] }) {
-  return (
-    <div class="field">
-      <label for="county">County</label>
-      <select id="county" name="county" required>
-        <option value="">Choose one</option>
-        {choices.map(({ county, name }) => (
-          <option key={county} value={county}>
-            {name}
-          </option>
-        ))}
-      </select>
-    </div>
-  );
-}
-
-function ShareField(given: { readonly name: string; readonly label: string; readonly percent: number }) {
-  const { name, label, percent } = given;
-  const [unit, setUnit] = useState('percent');
+function ShareField(given: {
+  readonly name: string;
+  readonly label: string;
+  readonly share: Share;
+  readonly onChange: (share: Share) => void;
+}) {
+  const { name, label, share, onChange } = given;
   return (
     <div class="field">
       <label for={name}>{label}</label>
       <div class="amount">
         <input
           id={name}
-          name={name}
           type="number"
           min={0}
-          max={unit === 'percent' ? 100 : 100_000}
+          max={share.unit === 'percent' ? 100 : 100_000}
           step={0.01}
           required
-          defaultValue={`${percent}`}
+          value={share.number}
+          onInput={({ currentTarget }) => onChange({ ...share, number: currentTarget.value })}
         />
         <select
-          name={`${name}Unit`}
           aria-label={`Unit for ${name}`}
-          onChange={({ currentTarget }) => setUnit(currentTarget.value)}
+          value={share.unit}
+          onChange={({ currentTarget }) => onChange({ ...share, unit: currentTarget.value })}
         >
           <option value="percent">%</option>
           <option value="amount">$ a month</option>

@@ -1,8 +1,6 @@
-import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { toDollars } from '../../plan/cost-sharing.ts';
 import type { GroupQuoteItem } from '../../plan/types.ts';
-import type { CensusEmployee } from '../../plan-files/census/read-census.ts';
 import {
   describeCensus,
   describeOffer,
@@ -19,15 +17,25 @@ import {
 import { DownloadButton } from '../files/download.tsx';
 import { Long } from '../files/review.tsx';
 import { Metal, toCount, toPremium } from '../parts.tsx';
+import { type Column, showAmount, showBoth, Table } from '../spreadsheet/table.tsx';
+import { maxProposed, toLongDay, toName } from './proposal.tsx';
 
-export function CensusResult({ report }: { readonly report: Report }) {
+interface Given {
+  readonly report: Report;
+  /** The plans for the proposal. */
+  readonly proposed: readonly GroupQuoteItem[];
+  readonly onPropose: (plans: readonly GroupQuoteItem[]) => void;
+}
+
+export function CensusResult(given: Given) {
+  const { report } = given;
   const { quote, terms } = report;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   const problems = listProblems(report);
   const fictional = quote.assumptions.find(({ code }) => code === 'fictional')?.text;
   return (
-    <section class="census" aria-labelledby="result">
+    <section class="result screen" aria-labelledby="result">
       {fictional !== undefined && <p class="note banner">{fictional}</p>}
       <div class="row">
         <h2 id="result" ref={heading} tabIndex={-1}>
@@ -37,8 +45,7 @@ export function CensusResult({ report }: { readonly report: Report }) {
           <DownloadButton fileName={`${quote.kind}-quote`} toSheets={() => toReportSheets(report)} />
         </span>
         <p class="soft">
-          Coverage from {new Date(terms.effectiveDate).toLocaleDateString('en-US', longDay)} for{' '}
-          {describeCensus(report)} {describeOffer(terms)}
+          Coverage from {toLongDay(terms.effectiveDate)} for {describeCensus(report)} {describeOffer(report)}
         </p>
       </div>
       {problems.length > 0 && (
@@ -47,7 +54,7 @@ export function CensusResult({ report }: { readonly report: Report }) {
           <Long of={problems}>{(text) => <p key={text}>{text}</p>}</Long>
         </div>
       )}
-      {quote.kind === 'ichra' ? <Affordability report={report} /> : <Plans report={report} />}
+      {quote.kind === 'ichra' ? <Affordability report={report} /> : <Plans {...given} />}
       <div class="assumptions">
         <h2>About this quote</h2>
         <Long of={listNotes(report).filter((text) => text !== fictional)}>
@@ -58,8 +65,6 @@ export function CensusResult({ report }: { readonly report: Report }) {
   );
 }
 
-const longDay = { dateStyle: 'long', timeZone: 'UTC' } as const;
-
 function toHeading({ quote }: Report): string {
   const { kind, total = 0, affordableTotal, employees, failedTotal } = quote;
   if (kind === 'ichra')
@@ -67,70 +72,11 @@ function toHeading({ quote }: Report): string {
   return `${toCount(total, 'small-group plan')} in ${quote.countyName}`;
 }
 
-type Column<Item> = readonly [title: string, show: (item: Item) => ComponentChildren];
-
-const rowsAtOnce = 50;
-
-/** The first column names each row. */
-function Table<Item>(given: { readonly columns: readonly Column<Item>[]; readonly items: readonly Item[] }) {
-  const { columns, items } = given;
-  const [shown, setShown] = useState(rowsAtOnce);
-  return (
-    <div class="card">
-      <table class="plans">
-        <thead>
-          <tr>
-            {columns.map(([title]) => (
-              <th key={title} scope="col">
-                {title}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {items.slice(0, shown).map((item, row) => (
-            <tr key={row}>
-              {columns.map(([title, show], at) =>
-                at === 0 ? (
-                  <th key={title} scope="row">
-                    {show(item)}
-                  </th>
-                ) : (
-                  <td key={title} data-label={title}>
-                    {show(item)}
-                  </td>
-                ),
-              )}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-      {items.length > shown && (
-        <button class="plain" type="button" onClick={() => setShown(shown + rowsAtOnce)}>
-          Show more ({items.length.toLocaleString('en-US')} in all)
-        </button>
-      )}
-    </div>
-  );
-}
-
-const showAmount = (amount: number | undefined) => (amount === undefined ? '–' : toPremium(amount));
-
-function showBoth(main: ComponentChildren, below: string | undefined) {
-  return (
-    <>
-      {main} <small>{below}</small>
-    </>
-  );
-}
-
 const showLimit = (own: number | undefined, family: number | undefined) =>
   showBoth(
     own === undefined ? 'Unknown' : toDollars(own),
     family === undefined ? '' : `Family: ${toDollars(family)}`,
   );
-
-const toName = ({ name, id, row }: CensusEmployee): string => name || id || `Row ${row}`;
 
 const planColumns: readonly Column<GroupQuoteItem>[] = [
   [
@@ -164,7 +110,7 @@ const shareColumns: readonly Column<ReturnType<typeof listShares>[number]>[] = [
   ['Employee pays', ({ employeeCost }) => <b>{toPremium(employeeCost)}</b>],
 ];
 
-function Plans({ report: { census, quote } }: { readonly report: Report }) {
+function Plans({ report: { census, quote }, proposed, onPropose }: Given) {
   const { items = [] } = quote;
   const [chosen, setChosen] = useState(0);
   const plan = items[chosen];
@@ -174,9 +120,21 @@ function Plans({ report: { census, quote } }: { readonly report: Report }) {
         No small-group plan for {quote.planYear} can be quoted here. An ICHRA uses individual plans instead.
       </p>
     );
+  const tick = (each: GroupQuoteItem) => {
+    const isOn = proposed.includes(each);
+    return (
+      <input
+        type="checkbox"
+        aria-label={`Propose ${each.planName ?? each.objectId}`}
+        checked={isOn}
+        disabled={!isOn && (proposed.length === maxProposed || each.shares === undefined)}
+        onChange={() => onPropose(items.filter((item) => (item === each) !== proposed.includes(item)))}
+      />
+    );
+  };
   return (
     <>
-      <Table columns={planColumns} items={items} />
+      <Table columns={[...planColumns, ['In proposal', tick]]} items={items} />
       <div class="field">
         <label for="shares">Cost by employee in</label>
         <select id="shares" onChange={({ currentTarget }) => setChosen(currentTarget.selectedIndex)}>

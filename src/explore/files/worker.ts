@@ -5,7 +5,10 @@
 import { toReason } from '../../lib/error-reason.ts';
 import { ExplainedError } from '../../lib/explained-error.ts';
 import { type ChangeLine, describeChanges } from '../../plan/describe.ts';
+import { type Book, readBook } from '../../plan-files/book/read-book.ts';
+import type { Corrections } from '../../plan-files/census/open-census.ts';
 import { type Census, readCensus } from '../../plan-files/census/read-census.ts';
+import { type Review, ReviewError } from '../../plan-files/census/review.ts';
 import type { Terms } from '../../plan-files/census/terms.ts';
 import { type Decision, isWritten, type Note } from '../../plan-files/decision.ts';
 import { type Declaration, describeDeclaration } from '../../plan-files/declarations.ts';
@@ -42,9 +45,22 @@ export interface Tasks {
   /** Writes the plans of a list to a workbook. */
   download(given: { readonly query: string }): Downloaded;
   /** Reads an employer's census. */
-  census(given: { readonly file: File; readonly terms: Terms }): Census;
+  census(given: Spreadsheet & Pick<Terms, 'kind' | 'effectiveDate'>): Census | Stopped;
+  /** Reads a broker's list of clients. */
+  book(given: Spreadsheet & { readonly planYear: number }): Book | Stopped;
   /** Writes any sheets to a workbook. */
   write(given: { readonly sheets: readonly Sheet[] }): Blob;
+}
+
+export interface Spreadsheet {
+  readonly file: File;
+  readonly corrections: Corrections;
+}
+
+/** A spreadsheet that cannot be used as it was read. */
+export interface Stopped {
+  readonly stop: string;
+  readonly review: Review;
 }
 
 /** A plan that would change, or whose file says something that is not done. */
@@ -188,9 +204,16 @@ async function download(api: FilesApi, { query }: Parameters<Tasks['download']>[
 
 const isSaving = (name: keyof Tasks): boolean => name === 'save' || name === 'undo';
 
+function toStopped(error: unknown): Stopped {
+  if (!(error instanceof ReviewError)) throw error;
+  return { stop: error.message, review: error.review };
+}
+
 async function run({ name, given, connection }: Request): Promise<unknown> {
   if (name === 'write') return await writeWorkbook(given.sheets);
-  if (name === 'census') return await readCensus(given.file, given.terms.kind, given.terms.effectiveDate);
+  if (name === 'census')
+    return await readCensus(given.file, given.kind, given.effectiveDate, given.corrections).catch(toStopped);
+  if (name === 'book') return await readBook(given.file, given.planYear, given.corrections).catch(toStopped);
   const api = new FilesApi(connection);
   if (name === 'check') return await check(api, given);
   if (name === 'download') return await download(api, given);
@@ -200,7 +223,7 @@ async function run({ name, given, connection }: Request): Promise<unknown> {
 }
 
 function listFiles({ name, given }: Request): readonly File[] {
-  if (name === 'census') return [given.file];
+  if (name === 'census' || name === 'book') return [given.file];
   return name === 'check' ? given.files : [];
 }
 
