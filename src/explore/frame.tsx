@@ -57,6 +57,12 @@ function ToolsMenu({ query, isShopping }: Omit<Frame, 'onSignIn'>) {
       <a href="#list=all" aria-current={toCurrent(!isShopping && (view ?? 'compare') === 'compare')}>
         Search<span class="wide"> all plans</span>
       </a>
+      <a href="#view=clients" aria-current={toCurrent(view === 'clients')}>
+        Clients
+      </a>
+      <a href="#view=renewals" aria-current={toCurrent(view === 'renewals')}>
+        Renewals
+      </a>
       <a href="#view=census" aria-current={toCurrent(view === 'census')}>
         Employers
       </a>
@@ -84,6 +90,8 @@ export function Footer({ onSignIn }: Pick<Frame, 'onSignIn'>) {
     <footer>
       <div class="row screen">
         <Contact />
+        {isPublished && <a href="#view=clients">{t('Clients')}</a>}
+        {isPublished && <a href="#view=renewals">{t('Renewals')}</a>}
         {isPublished && <a href="#view=census">{t('Employers')}</a>}
         {isPublished && <a href="#view=position">{t('Market position')}</a>}
         <SignInButton class="phone" onClick={onSignIn} />

@@ -13,7 +13,7 @@ import { finishSignIn, isFramed, isPublic, isPublished, readToken, signIn } from
 import { site } from './site/current.ts';
 
 const serverViews = ['files', 'follow'];
-const toolViews = ['census', 'position', ...serverViews];
+const toolViews = ['census', 'clients', 'renewals', 'position', ...serverViews];
 
 function App(given: { readonly failure: string | undefined }) {
   const [failure, setFailure] = useState(given.failure);

@@ -4,7 +4,8 @@ import { client, take, useLoaded } from '../api.ts';
 import { Compared } from '../compare/compared.tsx';
 import { say, t } from '../language/language.ts';
 import { readPage, returnToPlace } from '../location.ts';
-import { Loaded, useTitle } from '../parts.tsx';
+import { Link, Loaded, useTitle } from '../parts.tsx';
+import { isFramed, isPublished, readToken } from '../session.ts';
 import { Advice } from './advice.tsx';
 import { CopyLink } from './copy-link.tsx';
 import { Credit } from './credit.tsx';
@@ -78,6 +79,9 @@ function Results({ query }: { readonly query: URLSearchParams }) {
             <CurrentPlan query={query} quote={quote} />
           )}
           <CopyLink class="link" />
+          {(isPublished || readToken() !== null) && !isFramed && (
+            <Link to={{ view: 'clients' }}>{t('Save household')}</Link>
+          )}
         </div>
       </div>
       {isEditing && (

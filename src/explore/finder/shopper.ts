@@ -67,30 +67,29 @@ export function readShopper(query: URLSearchParams): Shopper {
 }
 
 /** Shows the page for another shopper, from its first plans on. */
-export function changeShopper(shopper: Shopper, changes: Query = {}): void {
+export const changeShopper = (shopper: Shopper, changes: Query = {}): void =>
+  navigate(toHref({ ...changes, ...writeShopper(shopper), page: '' }));
+
+export function writeShopper(shopper: Shopper): Query {
   const { people, income, previousIncome, householdSize } = shopper;
   const positions = (name: string, has: (person: Person) => boolean | undefined) => [
     name,
     people.flatMap((person, index) => (has(person) ? `${index}` : [])),
   ];
-  navigate(
-    toHref({
-      ...changes,
-      age: people.map(({ age }) => `${age}`),
-      ...Object.fromEntries([
-        ...flags.map((flag) => positions(flag, (person) => person[flag])),
-        ...relationships.map((name) => positions(name, ({ relationship }) => relationship === name)),
-      ]),
-      care: people.map(({ care }) => writeCare(care)),
-      income: `${income ?? ''}`,
-      previousIncome: income === undefined ? '' : `${previousIncome ?? ''}`,
-      householdSize: `${householdSize ?? ''}`,
-      hasExemption: shopper.hasExemption ? 'yes' : '',
-      services: shopper.services.join(),
-      service: '',
-      page: '',
-    }),
-  );
+  return {
+    age: people.map(({ age }) => `${age}`),
+    ...Object.fromEntries([
+      ...flags.map((flag) => positions(flag, (person) => person[flag])),
+      ...relationships.map((name) => positions(name, ({ relationship }) => relationship === name)),
+    ]),
+    care: people.map(({ care }) => writeCare(care)),
+    income: `${income ?? ''}`,
+    previousIncome: income === undefined ? '' : `${previousIncome ?? ''}`,
+    householdSize: `${householdSize ?? ''}`,
+    hasExemption: shopper.hasExemption ? 'yes' : '',
+    services: shopper.services.join(),
+    service: '',
+  };
 }
 
 function writeCare(care: Person['care']): string {

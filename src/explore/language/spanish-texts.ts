@@ -9,6 +9,9 @@ export const texts = {
   'The server is not responding. Check your connection.': 'El servidor no responde. Revise su conexión.',
   'Try again': 'Intentar de nuevo',
   'Loading…': 'Cargando…',
+  Clients: 'Clientes',
+  Renewals: 'Renovaciones',
+  'Save household': 'Guardar hogar',
   Employers: 'Empleadores',
   'Market position': 'Posición en el mercado',
   'Plans as of {date}. What you enter stays on this device.':
