@@ -3,8 +3,9 @@ import { removeExamples, writeExampleMarket } from '../../cli/examples.ts';
 import { textOf } from '../../src/plan-files/sheets/row.ts';
 import { openTables } from '../../src/plan-files/sheets/table.ts';
 import { startBrowser } from '../docs/browser.ts';
+import { expectGoodView } from '../support/good-view.ts';
 import { api, instance, token } from '../support/planbase.ts';
-import { expectGoodView, signIn } from './page.ts';
+import { signIn } from './page.ts';
 
 setDefaultTimeout(90_000);
 
@@ -67,5 +68,20 @@ test('the same view tests an ICHRA, and names the rows that it cannot use', asyn
     /row 4, DOB: "1985"[\s\S]+row 5: .+Middlesex County, MA/,
   );
   expect(sent.join()).not.toMatch(/Ann|1\/1\/02|2002-01/);
+  await expectGoodView(page);
+});
+
+test('a book is renewed although the server is busy at first, and no name is sent', async () => {
+  await page.route(
+    '**/v1/quotes',
+    (route) => route.fulfill({ status: 429, headers: { 'retry-after': '1' } }),
+    { times: 1 },
+  );
+  await page.getByRole('link', { name: 'Renewals' }).click();
+  await press('Use an example');
+  await page.getByLabel('Renew for the year').fill('2027');
+  await press('Get renewals');
+  await page.getByText('5 clients: 3 with a higher premium, 1 with a changed variant.').waitFor();
+  expect(sent.join()).not.toMatch(/Avery|Jordan|Prefers/);
   await expectGoodView(page);
 });

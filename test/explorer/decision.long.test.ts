@@ -5,9 +5,10 @@ import { serveFolder } from '../../cli/publish/serve.ts';
 import { texts } from '../../src/explore/language/spanish-texts.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { makeFolder } from '../support/at-end.ts';
+import { expectGoodView } from '../support/good-view.ts';
 import { startRole } from '../support/role.ts';
 import { writeLargeMarket } from './large-market.ts';
-import { expectGoodView, publish, tabTo } from './page.ts';
+import { publish, tabTo } from './page.ts';
 
 setDefaultTimeout(90_000);
 

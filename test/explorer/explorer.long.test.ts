@@ -1,7 +1,8 @@
 import { afterAll, expect, setDefaultTimeout, test } from 'bun:test';
+import { expectGoodView } from '../support/good-view.ts';
 import { api } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
-import { expectGoodView, openExamples, signIn, tabTo } from './page.ts';
+import { openExamples, signIn, tabTo } from './page.ts';
 
 setDefaultTimeout(60_000);
 

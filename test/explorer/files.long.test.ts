@@ -4,9 +4,9 @@ import { makePlan } from '../../src/plan/make.ts';
 import { writeMarket } from '../../src/plan-files/cms/market.fixture.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { makeMarketFiles } from '../fixtures/market-files.ts';
+import { expectGoodView } from '../support/good-view.ts';
 import { api, authorize, call, token } from '../support/planbase.ts';
 import { unique } from '../support/plans.ts';
-import { expectGoodView } from './page.ts';
 
 setDefaultTimeout(60_000);
 

@@ -2,9 +2,10 @@ import { afterAll, expect, setDefaultTimeout, test } from 'bun:test';
 import { join } from 'node:path';
 import { removeExamples, writeExampleMarket } from '../../cli/examples.ts';
 import { startBrowser } from '../docs/browser.ts';
+import { expectGoodView } from '../support/good-view.ts';
 import { api, instance, token } from '../support/planbase.ts';
 import { startRole } from '../support/role.ts';
-import { expectGoodView, tabTo } from './page.ts';
+import { tabTo } from './page.ts';
 
 setDefaultTimeout(90_000);
 

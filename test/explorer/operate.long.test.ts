@@ -1,9 +1,10 @@
 import { afterAll, setDefaultTimeout, test } from 'bun:test';
 import { closeStore } from '../../src/store/connection.ts';
 import { storeDeadLetter } from '../../src/store/dead-letters.ts';
+import { expectGoodView } from '../support/good-view.ts';
 import { api } from '../support/planbase.ts';
 import { openInstanceStore } from '../support/store.ts';
-import { expectGoodView, openExamples, signIn } from './page.ts';
+import { openExamples, signIn } from './page.ts';
 
 setDefaultTimeout(60_000);
 

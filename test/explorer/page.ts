@@ -1,5 +1,4 @@
 import { expect } from 'bun:test';
-import { fileURLToPath } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
 import { writeExamples } from '../../cli/examples.ts';
 import { startBrowser } from '../docs/browser.ts';
@@ -42,31 +41,6 @@ export async function signIn(page: Page, org: string, isOperator = false): Promi
   await page.getByLabel('Operator').setChecked(isOperator);
   await page.getByRole('button', { name: 'Sign in' }).click();
   await page.getByRole('button', { name: 'Sign out' }).waitFor();
-}
-
-/** Checks that the current view has no barriers and fits its window: a small one, a large one, and a dark one. */
-export async function expectGoodView(page: Page): Promise<void> {
-  await page.evaluate(await Bun.file(fileURLToPath(import.meta.resolve('axe-core/axe.min.js'))).text());
-  const size = page.viewportSize();
-  // 640 is a laptop at 200 %.
-  for (const [width, colorScheme] of [
-    [390, 'dark'],
-    [640, 'light'],
-    [1280, 'light'],
-  ] as const) {
-    await page.setViewportSize({ width, height: 900 });
-    await page.emulateMedia({ colorScheme });
-    // What is being replaced is dimmed.
-    await page.waitForFunction("document.querySelector('[aria-busy=true]') === null");
-    // The script adds `axe` to the page.
-    const { violations } = await page.evaluate<{
-      violations: { id: string; nodes: { html: string }[] }[];
-    }>('axe.run()');
-    const barriers = violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);
-    const excess = await page.evaluate('document.documentElement.scrollWidth - innerWidth');
-    expect({ width, barriers, excess }).toEqual({ width, barriers: [], excess: 0 });
-  }
-  if (size !== null) await page.setViewportSize(size);
 }
 
 /** Presses Tab until a control has the focus, and returns how often. */

@@ -3,8 +3,9 @@ import { removeExamples, writeExampleMarket } from '../../cli/examples.ts';
 import { textOf } from '../../src/plan-files/sheets/row.ts';
 import { openTables } from '../../src/plan-files/sheets/table.ts';
 import { startBrowser } from '../docs/browser.ts';
+import { expectGoodView } from '../support/good-view.ts';
 import { api, instance, token } from '../support/planbase.ts';
-import { expectGoodView, signIn } from './page.ts';
+import { signIn } from './page.ts';
 
 setDefaultTimeout(90_000);
 

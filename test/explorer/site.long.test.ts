@@ -4,9 +4,10 @@ import { removeExamples, writeExampleMarket } from '../../cli/examples.ts';
 import { serveFolder } from '../../cli/publish/serve.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { makeFolder } from '../support/at-end.ts';
+import { expectGoodView } from '../support/good-view.ts';
 import { api, instance, token } from '../support/planbase.ts';
 import { startRole } from '../support/role.ts';
-import { expectGoodView, publish } from './page.ts';
+import { publish } from './page.ts';
 
 setDefaultTimeout(90_000);
 
