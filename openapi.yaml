@@ -1231,6 +1231,150 @@ paths:
         '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
+  /v1/markets/{state}/{planYear}/drug-lists/{issuerId}:
+    parameters:
+      - name: state
+        in: path
+        required: true
+        description: The state's postal code.
+        schema: { $ref: '#/components/schemas/State' }
+      - name: planYear
+        in: path
+        required: true
+        description: The plan year.
+        schema: { type: integer, minimum: 1900, maximum: 2999 }
+        example: 2027
+      - name: issuerId
+        in: path
+        required: true
+        description: The insurer's HIOS ID, with which its plan IDs begin.
+        schema: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits }
+        example: '99901'
+      - name: org
+        in: query
+        description: The organization. Defaults to the token's organization.
+        schema: { $ref: '#/components/schemas/Org' }
+    get:
+      operationId: getDrugLists
+      tags: [plans]
+      summary: Get an insurer's drug lists
+      description: Returns the drug lists (formularies) of an insurer's plans in a state and plan year.
+      security:
+        - oauth: ['plans:read']
+      responses:
+        '200':
+          description: The lists.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/DrugLists' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+    put:
+      operationId: replaceDrugLists
+      tags: [plans]
+      summary: Replace an insurer's drug lists
+      description: >-
+        Replaces all of the insurer's lists in one step. To remove them, send no `lists`. The `import` command converts
+        an insurer's `drugs.json` to this form.
+      security:
+        - oauth: ['plans:write']
+      requestBody:
+        required: true
+        description: At most 4 MiB.
+        x-max-bytes: 4194304
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/DrugLists' }
+      responses:
+        '204':
+          description: Stored.
+          headers:
+            Change-Token:
+              description: Identifies this write. It is not a position in the change feed.
+              required: true
+              schema: { $ref: '#/components/schemas/Position' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '408': { $ref: '#/components/responses/BodyTimeout' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
+        '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
+
+  /v1/drug-names:
+    parameters:
+      - name: org
+        in: query
+        description: The organization. Defaults to the token's organization.
+        schema: { $ref: '#/components/schemas/Org' }
+    get:
+      operationId: getDrugNames
+      x-public: true
+      tags: [quotes]
+      summary: Get the names of all drugs
+      description: >-
+        Returns every drug with its RxCUI, the code that quotes take. There is no search parameter, because a drug's name
+        can reveal a diagnosis: search the names on the shopper's device.
+      security:
+        - oauth: ['plans:read']
+      responses:
+        '200':
+          description: The names.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/DrugNames' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+    put:
+      operationId: replaceDrugNames
+      tags: [plans]
+      summary: Replace the names of all drugs
+      description: To remove them, send no `items`. The `import` command converts a release of RxTerms to this form.
+      security:
+        - oauth: ['plans:write']
+      requestBody:
+        required: true
+        description: At most 4 MiB.
+        x-max-bytes: 4194304
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/DrugNames' }
+      responses:
+        '204':
+          description: Stored.
+          headers:
+            Change-Token:
+              description: Identifies this write. It is not a position in the change feed.
+              required: true
+              schema: { $ref: '#/components/schemas/Position' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '408': { $ref: '#/components/responses/BodyTimeout' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '422': { $ref: '#/components/responses/Invalid' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
+        '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
+
   /v1/changes:
     get:
       operationId: changes
@@ -2821,6 +2965,96 @@ components:
               reason: { type: integer, minimum: 0, maximum: 99, description: The `ReasonForCrosswalk` code from the CMS Plan ID Crosswalk. }
               counties: { type: array, minItems: 1, maxItems: 400, items: { $ref: '#/components/schemas/County' }, description: Omit for all counties in the state. }
               zipCodes: { type: array, minItems: 1, maxItems: 1000, items: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits }, description: Omit for entire counties. }
+    DrugLists:
+      type: object
+      description: An insurer's drug lists in one state and plan year. They share one sequence of drugs and one set of terms.
+      additionalProperties: false
+      required: [date, rxcuiSteps, terms, lists]
+      example:
+        date: '2026-11-01'
+        rxcuiSteps: [617310, 8]
+        terms: [{ tiers: [GENERIC], needsPriorAuthorization: false }]
+        lists: [{ planIds: [99901TX0010003], terms: [1, 0] }]
+      properties:
+        date: { $ref: '#/components/schemas/Day', description: When the insurer's files were last changed. }
+        isPartial: { type: boolean, description: 'Whether some drugs could not be read. If so, the coverage of a drug that a list lacks is unknown.' }
+        rxcuiSteps:
+          type: array
+          description: 'The drugs in ascending order, each as the difference between its RxCUI and the one before. `[617310, 8]` means 617310 and 617318.'
+          maxItems: 50000
+          items: { type: integer, format: int32, minimum: 1, maximum: 99999999 }
+        terms:
+          type: array
+          description: Each combination of tier and restrictions that occurs. An absent restriction is unknown.
+          maxItems: 2000
+          items:
+            type: object
+            additionalProperties: false
+            required: [tiers]
+            properties:
+              tiers: { type: array, maxItems: 10, items: { $ref: '#/components/schemas/Words' }, description: 'As the insurer writes them. Usually one, but some lists give a drug several.' }
+              needsPriorAuthorization: { type: boolean, description: Whether the insurer must approve the drug first. }
+              needsStepTherapy: { type: boolean, description: Whether a cheaper drug must be tried first. }
+              hasQuantityLimit: { type: boolean }
+        lists:
+          type: array
+          maxItems: 1000
+          items:
+            type: object
+            additionalProperties: false
+            required: [planIds, terms]
+            properties:
+              planIds:
+                type: array
+                description: The HIOS IDs of the plans that use this list, without the variant.
+                minItems: 1
+                maxItems: 1000
+                items: { type: string, minLength: 14, maxLength: 14, pattern: '^[0-9]{5}[A-Z]{2}[0-9]{7}$', x-pattern-words: must be a HIOS plan ID of 14 characters }
+              terms:
+                type: array
+                description: For each drug, the position of its `terms`, counted from 1. With 0, this list lacks the drug.
+                maxItems: 50000
+                items: { type: integer, format: int32, minimum: 0, maximum: 2000 }
+    DrugNames:
+      type: object
+      description: Prescription drugs by name, from RxTerms of the U.S. National Library of Medicine.
+      additionalProperties: false
+      required: [items]
+      example:
+        items: [{ name: LIPITOR (Oral Pill), genericName: atorvastatin, products: [{ rxcui: '617318', strength: 20 mg Tab, genericRxcui: '617310' }] }]
+      properties:
+        items:
+          type: array
+          maxItems: 50000
+          items:
+            type: object
+            additionalProperties: false
+            required: [name, products]
+            properties:
+              name: { $ref: '#/components/schemas/Words' }
+              genericName: { $ref: '#/components/schemas/Words', description: The ingredients of a brand. }
+              synonym: { $ref: '#/components/schemas/Words' }
+              products:
+                type: array
+                minItems: 1
+                maxItems: 1000
+                items:
+                  type: object
+                  additionalProperties: false
+                  required: [rxcui]
+                  properties:
+                    rxcui: { $ref: '#/components/schemas/Rxcui' }
+                    strength: { $ref: '#/components/schemas/Words', description: The strength and the form. }
+                    genericRxcui: { $ref: '#/components/schemas/Rxcui', description: The generic of a brand. }
+                    isRetired: { type: boolean, description: 'Whether the code is obsolete, so that lists may have the drug under a newer one.' }
+    Rxcui:
+      type: string
+      minLength: 1
+      maxLength: 8
+      pattern: '^[1-9][0-9]*$'
+      x-pattern-words: must be an RxCUI, which is a number without leading zeros
+      description: The RxNorm code of a drug in one strength and form.
+      example: '617310'
     MarketPositions:
       type: object
       additionalProperties: false
@@ -2958,6 +3192,7 @@ components:
         isStandardized: { type: boolean }
         hasChildDental: { type: boolean }
         hasAdultDental: { type: boolean }
+        coversDrugs: { type: boolean, description: Whether the plan lists each of the household's drugs or its generic. }
     QuotePerson:
       type: object
       additionalProperties: false
@@ -2976,6 +3211,7 @@ components:
         program: { $ref: '#/components/schemas/Program', description: Overrides the estimate based on age and income. Use `none` to quote this person regardless. }
         careYear: { $ref: '#/components/schemas/CareYearName' }
         care: { type: array, maxItems: 100, items: { $ref: '#/components/schemas/Care' }, description: 'Expected care, in addition to `careYear`. At most 100 entries for all people together.' }
+        drugs: { type: array, maxItems: 30, items: { $ref: '#/components/schemas/Prescription' }, description: 'Prescription drugs, priced after the person''s other care. At most 30 for all people together.' }
     Program:
       type: string
       enum: [none, medicaid, medicaid-or-chip, medicare, state-program]
@@ -2993,6 +3229,47 @@ components:
         count: { type: integer, minimum: 0, maximum: 1000, description: 'Visits, stays, or prescriptions in the year. Defaults to 1.' }
         days: { type: integer, minimum: 1, maximum: 366, description: 'The length of each stay, for daily copays. Defaults to 1.' }
         price: { type: number, format: double, minimum: 0, maximum: 10000000, description: 'The allowed amount for one visit, whole stay or prescription. Required unless the service has a default price.' }
+    Prescription:
+      type: object
+      additionalProperties: false
+      required: [rxcui]
+      properties:
+        rxcui: { $ref: '#/components/schemas/Rxcui' }
+        fills: { type: integer, minimum: 0, maximum: 1000, description: 'Fills in the year, each at the cost sharing of a one-month supply. Defaults to 12.' }
+        price: { type: number, format: double, minimum: 0, maximum: 10000000, description: The full price of one fill. A plain copay needs none. }
+    QuotedDrug:
+      type: object
+      description: How a plan covers one person's drug. An absent restriction is unknown.
+      additionalProperties: false
+      required: [person, rxcui, coverage]
+      properties:
+        person: { type: integer, format: int32, description: 'The position in `people`, counted from 0.' }
+        rxcui: { type: string }
+        name: { type: string, example: LIPITOR (Oral Pill) 20 mg Tab }
+        coverage:
+          type: string
+          enum: [listed, generic-listed, not-listed, unknown]
+          description: >-
+            `generic-listed`: the list has only the drug's generic, which the other properties then describe. `unknown`: no
+            list is loaded for the plan, or it lacks the code but may have the drug under another.
+        alternative:
+          type: object
+          description: 'What the list has instead: the generic of a brand or, with `not-listed`, a brand of a generic.'
+          additionalProperties: false
+          required: [rxcui]
+          properties:
+            rxcui: { type: string }
+            name: { type: string }
+        tier: { type: string, example: PREFERRED-BRAND, description: As the insurer writes it. Several tiers are joined with commas. }
+        service: { type: string, example: preferred-brand-drugs, description: 'The benefit that the tier selects, if its words say which. A preventive tier has none, and costs nothing.' }
+        needsPriorAuthorization: { type: boolean, description: Whether the insurer must approve the drug first. }
+        needsStepTherapy: { type: boolean, description: Whether a cheaper drug must be tried first. }
+        hasQuantityLimit: { type: boolean }
+        cost: { $ref: '#/components/schemas/Dollars', description: 'What the year''s fills add to the cost of care, after the care that comes before them.' }
+        costUnknownReason:
+          type: string
+          enum: [needs-price, needs-generic-price, unknown-tier, unknown-cost-sharing, unknown-coverage]
+          description: Why `cost` is absent. With `needs-generic-price`, quote the generic with its own price.
     ServiceCode:
       type: string
       maxLength: 64
@@ -3142,6 +3419,17 @@ components:
             credit: { $ref: '#/components/schemas/Dollars' }
             netPremium: { $ref: '#/components/schemas/Dollars' }
             subsidy: { $ref: '#/components/schemas/Subsidy' }
+        drugs:
+          type: array
+          description: How the coverage of each drug changes in the successor. `notes` has the same in words.
+          items:
+            type: object
+            additionalProperties: false
+            required: [change, previous, next]
+            properties:
+              change: { type: string, enum: [loses-coverage, gains-coverage, other-tier, new-restriction, none, unknown], description: A brand loses coverage even if its generic stays listed. }
+              previous: { $ref: '#/components/schemas/QuotedDrug', description: Without a cost. }
+              next: { $ref: '#/components/schemas/QuotedDrug', description: Without a cost. }
         notes: { type: array, items: { $ref: '#/components/schemas/Note' }, description: 'What was assumed, and why an amount is absent.' }
     Subsidy:
       type: object
@@ -3209,6 +3497,10 @@ components:
             coinsurance: { $ref: '#/components/schemas/Dollars' }
             notCovered: { $ref: '#/components/schemas/Dollars' }
         yearlyCost: { $ref: '#/components/schemas/Dollars', description: 12 net premiums plus the cost of care. }
+        careCostAtLeast: { $ref: '#/components/schemas/Dollars', description: 'For a household with drugs, the known part of the cost of care if `careCost` is absent.' }
+        yearlyCostAtLeast: { $ref: '#/components/schemas/Dollars', description: 12 net premiums plus `careCostAtLeast`. }
+        drugs: { type: array, items: { $ref: '#/components/schemas/QuotedDrug' }, description: 'The drugs of the people who are quoted, in the order of the request.' }
+        drugListDate: { type: string, example: '2026-11-01', description: 'The date of the plan''s drug list, if one is loaded and the household has drugs. `documents.formulary` links to the insurer''s own.' }
         worstCase: { $ref: '#/components/schemas/Dollars', description: 12 net premiums plus the out-of-pocket maximum. Care that does not count toward that maximum is extra. }
         deductible: { $ref: '#/components/schemas/Dollars', description: 'The individual deductible for one person, or the family deductible for two or more.' }
         deductiblePerPerson: { $ref: '#/components/schemas/Dollars', description: The deductible for each family member. }

@@ -15,6 +15,9 @@ export type GroupEmployee = Schemas['GroupEmployee'];
 export type Care = Schemas['Care'];
 export type CareYearName = Schemas['CareYearName'];
 export type Program = Schemas['Program'];
+export type DrugLists = Schemas['DrugLists'];
+export type DrugNames = Schemas['DrugNames'];
+export type Prescription = Schemas['Prescription'];
 
 /** A part of a response whose optional properties may also be undefined, which JSON leaves out. */
 type Sparse<Value> = Value extends readonly (infer Item)[]
@@ -30,6 +33,7 @@ type Sparse<Value> = Value extends readonly (infer Item)[]
 export type Note = Sparse<Schemas['Note']>;
 export type Quote = Sparse<Schemas['Quote']>;
 export type QuoteItem = Sparse<Schemas['QuoteItem']>;
+export type QuotedDrug = Sparse<Schemas['QuotedDrug']>;
 export type Renewal = Sparse<Schemas['Renewal']>;
 export type GroupQuote = Sparse<Schemas['GroupQuote']>;
 export type GroupQuoteItem = Sparse<Schemas['GroupQuoteItem']>;

@@ -28,8 +28,9 @@ test('the largest valid quote takes less than half of the body limit when indent
   const { content, 'x-max-bytes': maxBytes } = contract.paths['/v1/quotes'].post.requestBody;
   const quote = toLargest(content['application/json'].schema);
   expect(checkQuoteRequest(quote)).toEqual([]);
-  // The limit for entries of care is that of the whole household (`findQuoteFaults`).
-  for (const person of quote.people) person.care.length /= quote.people.length;
+  // The limits for care and drugs are those of the whole household (`findQuoteFaults`).
+  for (const list of quote.people.flatMap(({ care, drugs }) => [care, drugs]))
+    list.length = Math.ceil(list.length / quote.people.length);
 
   const text = JSON.stringify(quote, null, 4).replaceAll('\n', '\r\n');
   expect(Buffer.byteLength(text)).toBeLessThan(maxBytes / 2);

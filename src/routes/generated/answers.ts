@@ -1497,6 +1497,278 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
   },
+  getDrugLists: {
+    200: {
+      mediaType: 'application/json',
+      headers: [],
+      content: { 'application/json': checks.checkDrugLists },
+    },
+    400: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    401: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: true, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    403: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    404: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    406: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    429: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+        { name: 'ratelimit', required: false, check: checks.checkNextLink },
+        { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    503: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+  },
+  replaceDrugLists: {
+    204: {
+      mediaType: undefined,
+      headers: [
+        { name: 'change-token', required: true, check: checks.checkPosition },
+      ],
+      content: {},
+    },
+    400: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    401: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: true, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    403: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    406: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    408: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    413: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    415: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'accept-encoding', required: false, check: checks.checkNextLink },
+        { name: 'accept', required: false, check: checks.checkNextLink },
+        { name: 'accept-post', required: false, check: checks.checkNextLink },
+        { name: 'accept-patch', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    422: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    429: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+        { name: 'ratelimit', required: false, check: checks.checkNextLink },
+        { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    503: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+  },
+  getDrugNames: {
+    200: {
+      mediaType: 'application/json',
+      headers: [],
+      content: { 'application/json': checks.checkDrugNames },
+    },
+    400: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    401: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: true, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    403: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    404: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    406: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    429: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+        { name: 'ratelimit', required: false, check: checks.checkNextLink },
+        { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    503: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+  },
+  replaceDrugNames: {
+    204: {
+      mediaType: undefined,
+      headers: [
+        { name: 'change-token', required: true, check: checks.checkPosition },
+      ],
+      content: {},
+    },
+    400: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    401: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: true, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    403: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    406: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    408: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    413: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    415: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'accept-encoding', required: false, check: checks.checkNextLink },
+        { name: 'accept', required: false, check: checks.checkNextLink },
+        { name: 'accept-post', required: false, check: checks.checkNextLink },
+        { name: 'accept-patch', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    422: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    429: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+        { name: 'ratelimit', required: false, check: checks.checkNextLink },
+        { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    503: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+  },
   changes: {
     200: {
       mediaType: undefined,

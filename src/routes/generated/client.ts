@@ -60,8 +60,18 @@ interface Routes {
           readonly positions: {
             readonly get: Route<'listPositions'>;
           };
+          readonly 'drug-lists': {
+            readonly ':issuerId': {
+              readonly get: Route<'getDrugLists'>;
+              readonly put: Route<'replaceDrugLists'>;
+            };
+          };
         };
       };
+    };
+    readonly 'drug-names': {
+      readonly get: Route<'getDrugNames'>;
+      readonly put: Route<'replaceDrugNames'>;
     };
     readonly changes: {
       readonly get: Route<'changes'>;

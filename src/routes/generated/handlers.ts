@@ -234,6 +234,50 @@ export interface Requests {
     /** Aborted when the client disconnects before the response is complete. */
     readonly signal: ClientSignal;
   };
+  getDrugLists: {
+    readonly params: { readonly state: operations['getDrugLists']['parameters']['path']['state']; readonly planYear: operations['getDrugLists']['parameters']['path']['planYear']; readonly issuerId: operations['getDrugLists']['parameters']['path']['issuerId']; };
+    readonly query: { readonly org?: NonNullable<NonNullable<operations['getDrugLists']['parameters']['query']>['org']>; };
+    readonly headers: Readonly<Record<never, never>>;
+    readonly body: undefined;
+    readonly principal: Principal;
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
+  replaceDrugLists: {
+    readonly params: { readonly state: operations['replaceDrugLists']['parameters']['path']['state']; readonly planYear: operations['replaceDrugLists']['parameters']['path']['planYear']; readonly issuerId: operations['replaceDrugLists']['parameters']['path']['issuerId']; };
+    readonly query: { readonly org?: NonNullable<NonNullable<operations['replaceDrugLists']['parameters']['query']>['org']>; };
+    readonly headers: Readonly<Record<never, never>>;
+    readonly body: operations['replaceDrugLists']['requestBody']['content']['application/json'];
+    readonly principal: Principal;
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
+  getDrugNames: {
+    readonly params: Readonly<Record<never, never>>;
+    readonly query: { readonly org?: NonNullable<NonNullable<operations['getDrugNames']['parameters']['query']>['org']>; };
+    readonly headers: Readonly<Record<never, never>>;
+    readonly body: undefined;
+    readonly principal: Principal;
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
+  replaceDrugNames: {
+    readonly params: Readonly<Record<never, never>>;
+    readonly query: { readonly org?: NonNullable<NonNullable<operations['replaceDrugNames']['parameters']['query']>['org']>; };
+    readonly headers: Readonly<Record<never, never>>;
+    readonly body: operations['replaceDrugNames']['requestBody']['content']['application/json'];
+    readonly principal: Principal;
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
   changes: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly since?: NonNullable<NonNullable<operations['changes']['parameters']['query']>['since']>; readonly limit: NonNullable<NonNullable<operations['changes']['parameters']['query']>['limit']>; };
@@ -637,6 +681,52 @@ export interface Answers {
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['listPositions']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['listPositions']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['listPositions']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['listPositions']['responses'][503]['headers']['Retry-After'] }>>;
+  getDrugLists: 
+    | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['getDrugLists']['responses'][200]['content']['application/json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['getDrugLists']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['getDrugLists']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-found', Only<NoHeaders>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getDrugLists']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getDrugLists']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getDrugLists']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getDrugLists']['responses'][503]['headers']['Retry-After'] }>>;
+  replaceDrugLists: 
+    | { readonly status: 204; readonly headers: Only<{ readonly 'change-token': operations['replaceDrugLists']['responses'][204]['headers']['Change-Token'] }>; readonly body?: undefined }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['replaceDrugLists']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['replaceDrugLists']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'body-timeout', Only<NoHeaders>>
+    | ProblemAnswer<'body-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['replaceDrugLists']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['replaceDrugLists']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['replaceDrugLists']['responses'][415]['headers']['Accept-Post']>; readonly 'accept-patch'?: NonNullable<operations['replaceDrugLists']['responses'][415]['headers']['Accept-Patch']> }>>
+    | ProblemAnswer<'invalid-body', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['replaceDrugLists']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['replaceDrugLists']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['replaceDrugLists']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable' | 'outcome-unknown', Only<{ readonly 'retry-after': operations['replaceDrugLists']['responses'][503]['headers']['Retry-After'] }>>;
+  getDrugNames: 
+    | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['getDrugNames']['responses'][200]['content']['application/json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['getDrugNames']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['getDrugNames']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-found', Only<NoHeaders>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getDrugNames']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getDrugNames']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getDrugNames']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getDrugNames']['responses'][503]['headers']['Retry-After'] }>>;
+  replaceDrugNames: 
+    | { readonly status: 204; readonly headers: Only<{ readonly 'change-token': operations['replaceDrugNames']['responses'][204]['headers']['Change-Token'] }>; readonly body?: undefined }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['replaceDrugNames']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['replaceDrugNames']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'body-timeout', Only<NoHeaders>>
+    | ProblemAnswer<'body-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['replaceDrugNames']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['replaceDrugNames']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['replaceDrugNames']['responses'][415]['headers']['Accept-Post']>; readonly 'accept-patch'?: NonNullable<operations['replaceDrugNames']['responses'][415]['headers']['Accept-Patch']> }>>
+    | ProblemAnswer<'invalid-body', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['replaceDrugNames']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['replaceDrugNames']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['replaceDrugNames']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable' | 'outcome-unknown', Only<{ readonly 'retry-after': operations['replaceDrugNames']['responses'][503]['headers']['Retry-After'] }>>;
   changes: 
     | { readonly status: 200; readonly headers: Only<{ readonly 'cache-control': operations['changes']['responses'][200]['headers']['Cache-Control']; readonly link?: NonNullable<operations['changes']['responses'][200]['headers']['Link']>; readonly 'change-token'?: NonNullable<operations['changes']['responses'][200]['headers']['Change-Token']> }>; readonly type: 'application/json'; readonly body: Body<operations['changes']['responses'][200]['content']['application/json']> }
     | { readonly status: 200; readonly headers: Only<{ readonly 'cache-control': operations['changes']['responses'][200]['headers']['Cache-Control']; readonly link?: NonNullable<operations['changes']['responses'][200]['headers']['Link']>; readonly 'change-token'?: NonNullable<operations['changes']['responses'][200]['headers']['Change-Token']> }>; readonly type: 'text/event-stream'; readonly body: Stream }

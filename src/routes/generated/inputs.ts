@@ -226,6 +226,38 @@ export const listPositionsInput = {
   ],
 } as const;
 
+export const getDrugListsInput = {
+  parameters: [
+    { in: 'path', name: 'state', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkState },
+    { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
+    { in: 'path', name: 'issuerId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkListPlansQueryZipCode },
+    { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+  ],
+} as const;
+
+export const replaceDrugListsInput = {
+  parameters: [
+    { in: 'path', name: 'state', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkState },
+    { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
+    { in: 'path', name: 'issuerId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkListPlansQueryZipCode },
+    { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+  ],
+  requestBody: { content: { 'application/json': checks.checkDrugLists }, maxBytes: 4194304 },
+} as const;
+
+export const getDrugNamesInput = {
+  parameters: [
+    { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+  ],
+} as const;
+
+export const replaceDrugNamesInput = {
+  parameters: [
+    { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+  ],
+  requestBody: { content: { 'application/json': checks.checkDrugNames }, maxBytes: 4194304 },
+} as const;
+
 export const changesInput = {
   parameters: [
     { in: 'query', name: 'since', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },

@@ -242,6 +242,46 @@ export function createRoutes<Context>(
       parse: 'none',
       methods: { path: '/v1/markets/{state}/{planYear}/positions', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     })
+    .get('/v1/markets/:state/:planYear/drug-lists/:issuerId', answer('getDrugLists'), {
+      operation: { id: 'getDrugLists', path: '/v1/markets/{state}/{planYear}/drug-lists/{issuerId}', answers: answers.getDrugLists },
+      scopes: ['plans:read'],
+      produces: ['application/json'],
+      parameters: inputs.getDrugListsInput.parameters,
+    })
+    .put('/v1/markets/:state/:planYear/drug-lists/:issuerId', answer('replaceDrugLists'), {
+      operation: { id: 'replaceDrugLists', path: '/v1/markets/{state}/{planYear}/drug-lists/{issuerId}', answers: answers.replaceDrugLists },
+      scopes: ['plans:write'],
+      consumes: { required: true, mediaTypes: ['application/json'] },
+      parameters: inputs.replaceDrugListsInput.parameters,
+      requestBody: inputs.replaceDrugListsInput.requestBody,
+      parse: 'none',
+    })
+    .all('/v1/markets/:state/:planYear/drug-lists/:issuerId', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/markets/{state}/{planYear}/drug-lists/{issuerId}',
+        allow: 'GET, HEAD, OPTIONS, PUT',
+        accepts: {},
+      },
+    })
+    .get('/v1/drug-names', answer('getDrugNames'), {
+      operation: { id: 'getDrugNames', path: '/v1/drug-names', answers: answers.getDrugNames, publicExcept: [] },
+      scopes: ['plans:read'],
+      produces: ['application/json'],
+      parameters: inputs.getDrugNamesInput.parameters,
+    })
+    .put('/v1/drug-names', answer('replaceDrugNames'), {
+      operation: { id: 'replaceDrugNames', path: '/v1/drug-names', answers: answers.replaceDrugNames },
+      scopes: ['plans:write'],
+      consumes: { required: true, mediaTypes: ['application/json'] },
+      parameters: inputs.replaceDrugNamesInput.parameters,
+      requestBody: inputs.replaceDrugNamesInput.requestBody,
+      parse: 'none',
+    })
+    .all('/v1/drug-names', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/drug-names', allow: 'GET, HEAD, OPTIONS, PUT', accepts: {} },
+    })
     .get('/v1/changes', answer('changes'), {
       operation: { id: 'changes', path: '/v1/changes', answers: answers.changes },
       scopes: ['plans:read'],

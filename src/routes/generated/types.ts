@@ -372,6 +372,73 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/markets/{state}/{planYear}/drug-lists/{issuerId}": {
+        parameters: {
+            query?: {
+                /** @description The organization. Defaults to the token's organization. */
+                org?: components["schemas"]["Org"];
+            };
+            header?: never;
+            path: {
+                /** @description The state's postal code. */
+                state: components["schemas"]["State"];
+                /**
+                 * @description The plan year.
+                 * @example 2027
+                 */
+                planYear: number;
+                /**
+                 * @description The insurer's HIOS ID, with which its plan IDs begin.
+                 * @example 99901
+                 */
+                issuerId: string;
+            };
+            cookie?: never;
+        };
+        /**
+         * Get an insurer's drug lists
+         * @description Returns the drug lists (formularies) of an insurer's plans in a state and plan year.
+         */
+        get: operations["getDrugLists"];
+        /**
+         * Replace an insurer's drug lists
+         * @description Replaces all of the insurer's lists in one step. To remove them, send no `lists`. The `import` command converts an insurer's `drugs.json` to this form.
+         */
+        put: operations["replaceDrugLists"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/drug-names": {
+        parameters: {
+            query?: {
+                /** @description The organization. Defaults to the token's organization. */
+                org?: components["schemas"]["Org"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the names of all drugs
+         * @description Returns every drug with its RxCUI, the code that quotes take. There is no search parameter, because a drug's name can reveal a diagnosis: search the names on the shopper's device.
+         */
+        get: operations["getDrugNames"];
+        /**
+         * Replace the names of all drugs
+         * @description To remove them, send no `items`. The `import` command converts a release of RxTerms to this form.
+         */
+        put: operations["replaceDrugNames"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/changes": {
         parameters: {
             query?: never;
@@ -1360,6 +1427,99 @@ export interface components {
                 zipCodes?: string[];
             }[];
         };
+        /**
+         * @description An insurer's drug lists in one state and plan year. They share one sequence of drugs and one set of terms.
+         * @example {
+         *       "date": "2026-11-01",
+         *       "rxcuiSteps": [
+         *         617310,
+         *         8
+         *       ],
+         *       "terms": [
+         *         {
+         *           "tiers": [
+         *             "GENERIC"
+         *           ],
+         *           "needsPriorAuthorization": false
+         *         }
+         *       ],
+         *       "lists": [
+         *         {
+         *           "planIds": [
+         *             "99901TX0010003"
+         *           ],
+         *           "terms": [
+         *             1,
+         *             0
+         *           ]
+         *         }
+         *       ]
+         *     }
+         */
+        DrugLists: {
+            /** @description When the insurer's files were last changed. */
+            date: components["schemas"]["Day"];
+            /** @description Whether some drugs could not be read. If so, the coverage of a drug that a list lacks is unknown. */
+            isPartial?: boolean;
+            /** @description The drugs in ascending order, each as the difference between its RxCUI and the one before. `[617310, 8]` means 617310 and 617318. */
+            rxcuiSteps: number[];
+            /** @description Each combination of tier and restrictions that occurs. An absent restriction is unknown. */
+            terms: {
+                /** @description As the insurer writes them. Usually one, but some lists give a drug several. */
+                tiers: components["schemas"]["Words"][];
+                /** @description Whether the insurer must approve the drug first. */
+                needsPriorAuthorization?: boolean;
+                /** @description Whether a cheaper drug must be tried first. */
+                needsStepTherapy?: boolean;
+                hasQuantityLimit?: boolean;
+            }[];
+            lists: {
+                /** @description The HIOS IDs of the plans that use this list, without the variant. */
+                planIds: string[];
+                /** @description For each drug, the position of its `terms`, counted from 1. With 0, this list lacks the drug. */
+                terms: number[];
+            }[];
+        };
+        /**
+         * @description Prescription drugs by name, from RxTerms of the U.S. National Library of Medicine.
+         * @example {
+         *       "items": [
+         *         {
+         *           "name": "LIPITOR (Oral Pill)",
+         *           "genericName": "atorvastatin",
+         *           "products": [
+         *             {
+         *               "rxcui": "617318",
+         *               "strength": "20 mg Tab",
+         *               "genericRxcui": "617310"
+         *             }
+         *           ]
+         *         }
+         *       ]
+         *     }
+         */
+        DrugNames: {
+            items: {
+                name: components["schemas"]["Words"];
+                /** @description The ingredients of a brand. */
+                genericName?: components["schemas"]["Words"];
+                synonym?: components["schemas"]["Words"];
+                products: {
+                    rxcui: components["schemas"]["Rxcui"];
+                    /** @description The strength and the form. */
+                    strength?: components["schemas"]["Words"];
+                    /** @description The generic of a brand. */
+                    genericRxcui?: components["schemas"]["Rxcui"];
+                    /** @description Whether the code is obsolete, so that lists may have the drug under a newer one. */
+                    isRetired?: boolean;
+                }[];
+            }[];
+        };
+        /**
+         * @description The RxNorm code of a drug in one strength and form.
+         * @example 617310
+         */
+        Rxcui: string;
         MarketPositions: {
             /** @example TX */
             state: string;
@@ -1539,6 +1699,8 @@ export interface components {
             isStandardized?: boolean;
             hasChildDental?: boolean;
             hasAdultDental?: boolean;
+            /** @description Whether the plan lists each of the household's drugs or its generic. */
+            coversDrugs?: boolean;
         };
         QuotePerson: {
             /** @description Age on the first day of coverage. */
@@ -1562,6 +1724,8 @@ export interface components {
             careYear?: components["schemas"]["CareYearName"];
             /** @description Expected care, in addition to `careYear`. At most 100 entries for all people together. */
             care?: components["schemas"]["Care"][];
+            /** @description Prescription drugs, priced after the person's other care. At most 30 for all people together. */
+            drugs?: components["schemas"]["Prescription"][];
         };
         /**
          * @description The public program that probably covers a person instead of a Marketplace plan.
@@ -1584,6 +1748,59 @@ export interface components {
              * @description The allowed amount for one visit, whole stay or prescription. Required unless the service has a default price.
              */
             price?: number;
+        };
+        Prescription: {
+            rxcui: components["schemas"]["Rxcui"];
+            /** @description Fills in the year, each at the cost sharing of a one-month supply. Defaults to 12. */
+            fills?: number;
+            /**
+             * Format: double
+             * @description The full price of one fill. A plain copay needs none.
+             */
+            price?: number;
+        };
+        /** @description How a plan covers one person's drug. An absent restriction is unknown. */
+        QuotedDrug: {
+            /**
+             * Format: int32
+             * @description The position in `people`, counted from 0.
+             */
+            person: number;
+            rxcui: string;
+            /** @example LIPITOR (Oral Pill) 20 mg Tab */
+            name?: string;
+            /**
+             * @description `generic-listed`: the list has only the drug's generic, which the other properties then describe. `unknown`: no list is loaded for the plan, or it lacks the code but may have the drug under another.
+             * @enum {string}
+             */
+            coverage: "listed" | "generic-listed" | "not-listed" | "unknown";
+            /** @description What the list has instead: the generic of a brand or, with `not-listed`, a brand of a generic. */
+            alternative?: {
+                rxcui: string;
+                name?: string;
+            };
+            /**
+             * @description As the insurer writes it. Several tiers are joined with commas.
+             * @example PREFERRED-BRAND
+             */
+            tier?: string;
+            /**
+             * @description The benefit that the tier selects, if its words say which. A preventive tier has none, and costs nothing.
+             * @example preferred-brand-drugs
+             */
+            service?: string;
+            /** @description Whether the insurer must approve the drug first. */
+            needsPriorAuthorization?: boolean;
+            /** @description Whether a cheaper drug must be tried first. */
+            needsStepTherapy?: boolean;
+            hasQuantityLimit?: boolean;
+            /** @description What the year's fills add to the cost of care, after the care that comes before them. */
+            cost?: components["schemas"]["Dollars"];
+            /**
+             * @description Why `cost` is absent. With `needs-generic-price`, quote the generic with its own price.
+             * @enum {string}
+             */
+            costUnknownReason?: "needs-price" | "needs-generic-price" | "unknown-tier" | "unknown-cost-sharing" | "unknown-coverage";
         };
         /**
          * @description The `code` of a benefit.
@@ -1713,6 +1930,18 @@ export interface components {
                 netPremium?: components["schemas"]["Dollars"];
                 subsidy?: components["schemas"]["Subsidy"];
             };
+            /** @description How the coverage of each drug changes in the successor. `notes` has the same in words. */
+            drugs?: {
+                /**
+                 * @description A brand loses coverage even if its generic stays listed.
+                 * @enum {string}
+                 */
+                change: "loses-coverage" | "gains-coverage" | "other-tier" | "new-restriction" | "none" | "unknown";
+                /** @description Without a cost. */
+                previous: components["schemas"]["QuotedDrug"];
+                /** @description Without a cost. */
+                next: components["schemas"]["QuotedDrug"];
+            }[];
             /** @description What was assumed, and why an amount is absent. */
             notes: components["schemas"]["Note"][];
         };
@@ -1806,6 +2035,17 @@ export interface components {
             };
             /** @description 12 net premiums plus the cost of care. */
             yearlyCost?: components["schemas"]["Dollars"];
+            /** @description For a household with drugs, the known part of the cost of care if `careCost` is absent. */
+            careCostAtLeast?: components["schemas"]["Dollars"];
+            /** @description 12 net premiums plus `careCostAtLeast`. */
+            yearlyCostAtLeast?: components["schemas"]["Dollars"];
+            /** @description The drugs of the people who are quoted, in the order of the request. */
+            drugs?: components["schemas"]["QuotedDrug"][];
+            /**
+             * @description The date of the plan's drug list, if one is loaded and the household has drugs. `documents.formulary` links to the insurer's own.
+             * @example 2026-11-01
+             */
+            drugListDate?: string;
             /** @description 12 net premiums plus the out-of-pocket maximum. Care that does not count toward that maximum is extra. */
             worstCase?: components["schemas"]["Dollars"];
             /** @description The individual deductible for one person, or the family deductible for two or more. */
@@ -5042,6 +5282,172 @@ export interface operations {
             429: components["responses"]["TooManyRequests"];
             431: components["responses"]["HeadTooLarge"];
             503: components["responses"]["Unavailable"];
+        };
+    };
+    getDrugLists: {
+        parameters: {
+            query?: {
+                /** @description The organization. Defaults to the token's organization. */
+                org?: components["schemas"]["Org"];
+            };
+            header?: never;
+            path: {
+                /** @description The state's postal code. */
+                state: components["schemas"]["State"];
+                /**
+                 * @description The plan year.
+                 * @example 2027
+                 */
+                planYear: number;
+                /**
+                 * @description The insurer's HIOS ID, with which its plan IDs begin.
+                 * @example 99901
+                 */
+                issuerId: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The lists. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DrugLists"];
+                };
+            };
+            400: components["responses"]["Malformed"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    replaceDrugLists: {
+        parameters: {
+            query?: {
+                /** @description The organization. Defaults to the token's organization. */
+                org?: components["schemas"]["Org"];
+            };
+            header?: never;
+            path: {
+                /** @description The state's postal code. */
+                state: components["schemas"]["State"];
+                /**
+                 * @description The plan year.
+                 * @example 2027
+                 */
+                planYear: number;
+                /**
+                 * @description The insurer's HIOS ID, with which its plan IDs begin.
+                 * @example 99901
+                 */
+                issuerId: string;
+            };
+            cookie?: never;
+        };
+        /** @description At most 4 MiB. */
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DrugLists"];
+            };
+        };
+        responses: {
+            /** @description Stored. */
+            204: {
+                headers: {
+                    /** @description Identifies this write. It is not a position in the change feed. */
+                    "Change-Token": components["schemas"]["Position"];
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Malformed"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            406: components["responses"]["NotAcceptable"];
+            408: components["responses"]["BodyTimeout"];
+            413: components["responses"]["TooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Invalid"];
+            429: components["responses"]["TooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["UnavailableOrUnknown"];
+        };
+    };
+    getDrugNames: {
+        parameters: {
+            query?: {
+                /** @description The organization. Defaults to the token's organization. */
+                org?: components["schemas"]["Org"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The names. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DrugNames"];
+                };
+            };
+            400: components["responses"]["Malformed"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    replaceDrugNames: {
+        parameters: {
+            query?: {
+                /** @description The organization. Defaults to the token's organization. */
+                org?: components["schemas"]["Org"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description At most 4 MiB. */
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DrugNames"];
+            };
+        };
+        responses: {
+            /** @description Stored. */
+            204: {
+                headers: {
+                    /** @description Identifies this write. It is not a position in the change feed. */
+                    "Change-Token": components["schemas"]["Position"];
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Malformed"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            406: components["responses"]["NotAcceptable"];
+            408: components["responses"]["BodyTimeout"];
+            413: components["responses"]["TooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Invalid"];
+            429: components["responses"]["TooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["UnavailableOrUnknown"];
         };
     };
     changes: {

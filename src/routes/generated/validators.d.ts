@@ -24,6 +24,8 @@ export declare const checkDeadLetterId: Check;
 export declare const checkDeadLetterPage: Check;
 export declare const checkDeadLetterSummary: Check;
 export declare const checkDifference: Check;
+export declare const checkDrugLists: Check;
+export declare const checkDrugNames: Check;
 export declare const checkEntityTag: Check;
 export declare const checkEntityTags: Check;
 export declare const checkFindPlacesQueryLimit: Check;

@@ -402,8 +402,8 @@ function withArticle(type) {
 function counted(limit, unit) {
   return `${limit} ${unit}${limit === 1 ? "" : "s"}`;
 }
-var checkAge = validate1042;
-function validate1042(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAge = validate1065;
+function validate1065(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -426,11 +426,11 @@ function validate1042(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1042.errors = vErrors;
+  validate1065.errors = vErrors;
   return errors === 0;
 }
-var checkAmount = validate1080;
-function validate1080(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAmount = validate1103;
+function validate1103(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -452,11 +452,11 @@ function validate1080(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1080.errors = vErrors;
+  validate1103.errors = vErrors;
   return errors === 0;
 }
-var checkCacheControl = validate1043;
-function validate1043(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCacheControl = validate1066;
+function validate1066(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -477,16 +477,16 @@ function validate1043(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1043.errors = vErrors;
+  validate1066.errors = vErrors;
   return errors === 0;
 }
-var checkCacheStatus = validate1044;
-var pattern273 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
-function validate1044(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCacheStatus = validate1067;
+var pattern285 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
+function validate1067(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern273.test(data)) {
+    if (!pattern285.test(data)) {
       const err0 = { instancePath, schemaPath: "#/pattern", keyword: "pattern", params: { pattern: "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" }, message: 'must match pattern "' + "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" + '"' };
       if (vErrors === null) {
         vErrors = [err0];
@@ -504,12 +504,12 @@ function validate1044(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1044.errors = vErrors;
+  validate1067.errors = vErrors;
   return errors === 0;
 }
-var checkChanges = validate1081;
+var checkChanges = validate1104;
 var func3 = Object.prototype.hasOwnProperty;
-var schema631 = { type: "object", additionalProperties: false, required: ["position", "revision", "operation", "objectId", "at", "plan"], properties: { position: { $ref: "#/$defs/Position" }, revision: { $ref: "#/$defs/RevisionNumber" }, operation: { type: "string", enum: ["create", "replace", "patch", "delete", "touch"] }, objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, actor: { type: "string" }, statedByClient: { $ref: "#/$defs/StatedByClient" }, at: { type: "string", format: "date-time" }, etag: { $ref: "#/$defs/EntityTag" }, plan: { anyOf: [{ $ref: "#/$defs/Plan" }, { type: "null" }] } } };
+var schema659 = { type: "object", additionalProperties: false, required: ["position", "revision", "operation", "objectId", "at", "plan"], properties: { position: { $ref: "#/$defs/Position" }, revision: { $ref: "#/$defs/RevisionNumber" }, operation: { type: "string", enum: ["create", "replace", "patch", "delete", "touch"] }, objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, actor: { type: "string" }, statedByClient: { $ref: "#/$defs/StatedByClient" }, at: { type: "string", format: "date-time" }, etag: { $ref: "#/$defs/EntityTag" }, plan: { anyOf: [{ $ref: "#/$defs/Plan" }, { type: "null" }] } } };
 var func0 = require_ucs2length().default;
 var func91 = chooseBranch;
 var pattern1 = new RegExp("^[A-Za-z0-9._~-]{1,2048}$", "u");
@@ -4702,7 +4702,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
   validate77.errors = vErrors;
   return errors === 0;
 }
-function validate309(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate332(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4761,7 +4761,7 @@ function validate309(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema631.properties, key0)) {
+      if (!func3.call(schema659.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["position", "revision", "operation", "objectId", "_org", "actor", "statedByClient", "at", "etag", "plan"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -4837,7 +4837,7 @@ function validate309(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data2 === "create" || data2 === "replace" || data2 === "patch" || data2 === "delete" || data2 === "touch")) {
-        const err13 = { instancePath: instancePath + "/operation", schemaPath: "#/properties/operation/enum", keyword: "enum", params: { allowedValues: schema631.properties.operation.enum }, message: "must be equal to one of the allowed values" };
+        const err13 = { instancePath: instancePath + "/operation", schemaPath: "#/properties/operation/enum", keyword: "enum", params: { allowedValues: schema659.properties.operation.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -5095,10 +5095,10 @@ function validate309(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate309.errors = vErrors;
+  validate332.errors = vErrors;
   return errors === 0;
 }
-function validate1082(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1105(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -5152,8 +5152,8 @@ function validate1082(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate309(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate309.errors : append(vErrors, validate309.errors);
+            if (!validate332(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate332.errors : append(vErrors, validate332.errors);
               errors = vErrors.length;
             }
           }
@@ -5199,21 +5199,21 @@ function validate1082(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1082.errors = vErrors;
+  validate1105.errors = vErrors;
   return errors === 0;
 }
-function validate1081(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1104(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1082(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1082.errors : append(vErrors, validate1082.errors);
+  if (!validate1105(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1105.errors : append(vErrors, validate1105.errors);
     errors = vErrors.length;
   }
-  validate1081.errors = vErrors;
+  validate1104.errors = vErrors;
   return errors === 0;
 }
-var checkChangesLimit = validate1045;
-function validate1045(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkChangesLimit = validate1068;
+function validate1068(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -5245,11 +5245,11 @@ function validate1045(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1045.errors = vErrors;
+  validate1068.errors = vErrors;
   return errors === 0;
 }
-var checkCounty = validate1085;
-function validate1085(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCounty = validate1108;
+function validate1108(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5289,11 +5289,11 @@ function validate1085(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1085.errors = vErrors;
+  validate1108.errors = vErrors;
   return errors === 0;
 }
-var checkCreatePlanQueryIsDryRun = validate1046;
-function validate1046(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCreatePlanQueryIsDryRun = validate1069;
+function validate1069(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
@@ -5305,11 +5305,11 @@ function validate1046(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1046.errors = vErrors;
+  validate1069.errors = vErrors;
   return errors === 0;
 }
-var checkCreateQuote200CacheControl = validate1047;
-function validate1047(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCreateQuote200CacheControl = validate1070;
+function validate1070(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -5330,11 +5330,11 @@ function validate1047(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1047.errors = vErrors;
+  validate1070.errors = vErrors;
   return errors === 0;
 }
-var checkDay = validate1086;
-function validate1086(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDay = validate1109;
+function validate1109(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5356,15 +5356,15 @@ function validate1086(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1086.errors = vErrors;
+  validate1109.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetter = validate1087;
-var schema612 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, message: { $ref: "#/$defs/DeadMessage" } } };
-var schema596 = { type: "string", enum: ["search", "history"] };
-var schema617 = { type: "object", additionalProperties: false, required: ["headers", "encoding", "content"], properties: { messageId: { type: "string" }, contentType: { type: "string" }, headers: { type: "object", additionalProperties: true }, encoding: { type: "string", enum: ["utf-8", "base64"] }, content: { type: "string" } } };
+var checkDeadLetter = validate1110;
+var schema640 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, message: { $ref: "#/$defs/DeadMessage" } } };
+var schema624 = { type: "string", enum: ["search", "history"] };
+var schema645 = { type: "object", additionalProperties: false, required: ["headers", "encoding", "content"], properties: { messageId: { type: "string" }, contentType: { type: "string" }, headers: { type: "object", additionalProperties: true }, encoding: { type: "string", enum: ["utf-8", "base64"] }, content: { type: "string" } } };
 var pattern100 = new RegExp("^[0-9a-f]{32}$", "u");
-function validate1088(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1111(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -5450,7 +5450,7 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema612.properties, key0)) {
+      if (!func3.call(schema640.properties, key0)) {
         const err9 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision", "message"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err9];
@@ -5494,7 +5494,7 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err13 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema596.enum }, message: "must be equal to one of the allowed values" };
+        const err13 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema624.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -5615,7 +5615,7 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err24 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema612.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err24 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema640.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err24];
         } else {
@@ -5783,7 +5783,7 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
             errors++;
           }
           if (!(data14 === "utf-8" || data14 === "base64")) {
-            const err40 = { instancePath: instancePath + "/message/encoding", schemaPath: "#/$defs/DeadMessage/properties/encoding/enum", keyword: "enum", params: { allowedValues: schema617.properties.encoding.enum }, message: "must be equal to one of the allowed values" };
+            const err40 = { instancePath: instancePath + "/message/encoding", schemaPath: "#/$defs/DeadMessage/properties/encoding/enum", keyword: "enum", params: { allowedValues: schema645.properties.encoding.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err40];
             } else {
@@ -5822,21 +5822,21 @@ function validate1088(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1088.errors = vErrors;
+  validate1111.errors = vErrors;
   return errors === 0;
 }
-function validate1087(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1110(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1088(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1088.errors : append(vErrors, validate1088.errors);
+  if (!validate1111(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1111.errors : append(vErrors, validate1111.errors);
     errors = vErrors.length;
   }
-  validate1087.errors = vErrors;
+  validate1110.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterId = validate1090;
-function validate1090(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterId = validate1113;
+function validate1113(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5858,12 +5858,12 @@ function validate1090(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1090.errors = vErrors;
+  validate1113.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterPage = validate1091;
-var schema599 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" } } };
-function validate288(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterPage = validate1114;
+var schema627 = { type: "object", additionalProperties: false, required: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], properties: { deadLetterId: { $ref: "#/$defs/DeadLetterId" }, queue: { $ref: "#/$defs/WorkQueue" }, reason: { type: "string" }, attempts: { type: "integer", minimum: 1 }, firstAt: { type: "string", format: "date-time" }, lastAt: { type: "string", format: "date-time" }, storedAt: { type: "string", format: "date-time" }, state: { type: "string", enum: ["kept", "redriving"] }, objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" } } };
+function validate311(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -5940,7 +5940,7 @@ function validate288(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema599.properties, key0)) {
+      if (!func3.call(schema627.properties, key0)) {
         const err8 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err8];
@@ -5984,7 +5984,7 @@ function validate288(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema596.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema624.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -6105,7 +6105,7 @@ function validate288(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema599.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema627.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err23];
         } else {
@@ -6195,10 +6195,10 @@ function validate288(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate288.errors = vErrors;
+  validate311.errors = vErrors;
   return errors === 0;
 }
-function validate1092(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1115(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6252,8 +6252,8 @@ function validate1092(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate288(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate288.errors : append(vErrors, validate288.errors);
+            if (!validate311(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate311.errors : append(vErrors, validate311.errors);
               errors = vErrors.length;
             }
           }
@@ -6310,21 +6310,21 @@ function validate1092(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1092.errors = vErrors;
+  validate1115.errors = vErrors;
   return errors === 0;
 }
-function validate1091(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1114(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1092(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1092.errors : append(vErrors, validate1092.errors);
+  if (!validate1115(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1115.errors : append(vErrors, validate1115.errors);
     errors = vErrors.length;
   }
-  validate1091.errors = vErrors;
+  validate1114.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterSummary = validate1095;
-function validate1096(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterSummary = validate1118;
+function validate1119(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6401,7 +6401,7 @@ function validate1096(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema599.properties, key0)) {
+      if (!func3.call(schema627.properties, key0)) {
         const err8 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err8];
@@ -6445,7 +6445,7 @@ function validate1096(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "search" || data1 === "history")) {
-        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema596.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/queue", schemaPath: "#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema624.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -6566,7 +6566,7 @@ function validate1096(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema599.properties.state.enum }, message: "must be equal to one of the allowed values" };
+        const err23 = { instancePath: instancePath + "/state", schemaPath: "#/properties/state/enum", keyword: "enum", params: { allowedValues: schema627.properties.state.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err23];
         } else {
@@ -6656,21 +6656,21 @@ function validate1096(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1096.errors = vErrors;
+  validate1119.errors = vErrors;
   return errors === 0;
 }
-function validate1095(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1118(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1096(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1096.errors : append(vErrors, validate1096.errors);
+  if (!validate1119(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1119.errors : append(vErrors, validate1119.errors);
     errors = vErrors.length;
   }
-  validate1095.errors = vErrors;
+  validate1118.errors = vErrors;
   return errors === 0;
 }
-var checkDifference = validate1098;
-function validate263(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDifference = validate1121;
+function validate286(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6784,10 +6784,10 @@ function validate263(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate263.errors = vErrors;
+  validate286.errors = vErrors;
   return errors === 0;
 }
-function validate1099(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1122(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6839,14 +6839,14 @@ function validate1099(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.from !== undefined && func3.call(data, "from")) {
-      if (!validate263(data.from, { instancePath: instancePath + "/from", parentData: data, parentDataProperty: "from", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate263.errors : append(vErrors, validate263.errors);
+      if (!validate286(data.from, { instancePath: instancePath + "/from", parentData: data, parentDataProperty: "from", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
         errors = vErrors.length;
       }
     }
     if (data.to !== undefined && func3.call(data, "to")) {
-      if (!validate263(data.to, { instancePath: instancePath + "/to", parentData: data, parentDataProperty: "to", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate263.errors : append(vErrors, validate263.errors);
+      if (!validate286(data.to, { instancePath: instancePath + "/to", parentData: data, parentDataProperty: "to", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate286.errors : append(vErrors, validate286.errors);
         errors = vErrors.length;
       }
     }
@@ -6976,21 +6976,1288 @@ function validate1099(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1099.errors = vErrors;
+  validate1122.errors = vErrors;
   return errors === 0;
 }
-function validate1098(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1121(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1099(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1099.errors : append(vErrors, validate1099.errors);
+  if (!validate1122(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1122.errors : append(vErrors, validate1122.errors);
     errors = vErrors.length;
   }
-  validate1098.errors = vErrors;
+  validate1121.errors = vErrors;
   return errors === 0;
 }
-var checkEntityTag = validate1103;
-function validate1103(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDrugLists = validate1126;
+var pattern109 = new RegExp("^[0-9]{5}[A-Z]{2}[0-9]{7}$", "u");
+var formats24 = require_formats().fullFormats.int32;
+function validate1127(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.date === undefined || !func3.call(data, "date")) {
+      const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "date" }, message: "must have required property '" + "date" + "'" };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    if (data.rxcuiSteps === undefined || !func3.call(data, "rxcuiSteps")) {
+      const err1 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "rxcuiSteps" }, message: "must have required property '" + "rxcuiSteps" + "'" };
+      if (vErrors === null) {
+        vErrors = [err1];
+      } else {
+        vErrors.push(err1);
+      }
+      errors++;
+    }
+    if (data.terms === undefined || !func3.call(data, "terms")) {
+      const err2 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "terms" }, message: "must have required property '" + "terms" + "'" };
+      if (vErrors === null) {
+        vErrors = [err2];
+      } else {
+        vErrors.push(err2);
+      }
+      errors++;
+    }
+    if (data.lists === undefined || !func3.call(data, "lists")) {
+      const err3 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "lists" }, message: "must have required property '" + "lists" + "'" };
+      if (vErrors === null) {
+        vErrors = [err3];
+      } else {
+        vErrors.push(err3);
+      }
+      errors++;
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "date" || key0 === "isPartial" || key0 === "rxcuiSteps" || key0 === "terms" || key0 === "lists")) {
+        const err4 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["date", "isPartial", "rxcuiSteps", "terms", "lists"] }, message: "must NOT have additional properties" };
+        if (vErrors === null) {
+          vErrors = [err4];
+        } else {
+          vErrors.push(err4);
+        }
+        errors++;
+      }
+    }
+    if (data.date !== undefined && func3.call(data, "date")) {
+      let data0 = data.date;
+      if (typeof data0 === "string") {
+        if (!pattern17.test(data0)) {
+          const err5 = { instancePath: instancePath + "/date", schemaPath: "#/$defs/Day/pattern", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' };
+          if (vErrors === null) {
+            vErrors = [err5];
+          } else {
+            vErrors.push(err5);
+          }
+          errors++;
+        }
+      } else {
+        const err6 = { instancePath: instancePath + "/date", schemaPath: "#/$defs/Day/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err6];
+        } else {
+          vErrors.push(err6);
+        }
+        errors++;
+      }
+    }
+    if (data.isPartial !== undefined && func3.call(data, "isPartial")) {
+      if (typeof data.isPartial !== "boolean") {
+        const err7 = { instancePath: instancePath + "/isPartial", schemaPath: "#/properties/isPartial/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err7];
+        } else {
+          vErrors.push(err7);
+        }
+        errors++;
+      }
+    }
+    if (data.rxcuiSteps !== undefined && func3.call(data, "rxcuiSteps")) {
+      let data2 = data.rxcuiSteps;
+      const _errs9 = errors;
+      let valid2 = true;
+      const _errs10 = errors;
+      if (Array.isArray(data2)) {
+        if (data2.length < 50001) {
+          const err8 = {};
+          if (vErrors === null) {
+            vErrors = [err8];
+          } else {
+            vErrors.push(err8);
+          }
+          errors++;
+        }
+      }
+      var _valid0 = _errs10 === errors;
+      errors = _errs9;
+      if (vErrors !== null) {
+        if (_errs9) {
+          vErrors.length = _errs9;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs11 = errors;
+        if (Array.isArray(data2)) {
+          const len0 = data2.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            let data3 = data2[i0];
+            if (!(typeof data3 == "number" && (!(data3 % 1) && !isNaN(data3)) && isFinite(data3))) {
+              const err9 = { instancePath: instancePath + "/rxcuiSteps/" + i0, schemaPath: "#/properties/rxcuiSteps/else/items/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+              if (vErrors === null) {
+                vErrors = [err9];
+              } else {
+                vErrors.push(err9);
+              }
+              errors++;
+            }
+            if (typeof data3 == "number" && isFinite(data3)) {
+              if (data3 > 99999999 || isNaN(data3)) {
+                const err10 = { instancePath: instancePath + "/rxcuiSteps/" + i0, schemaPath: "#/properties/rxcuiSteps/else/items/maximum", keyword: "maximum", params: { comparison: "<=", limit: 99999999 }, message: "must be <= 99999999" };
+                if (vErrors === null) {
+                  vErrors = [err10];
+                } else {
+                  vErrors.push(err10);
+                }
+                errors++;
+              }
+              if (data3 < 1 || isNaN(data3)) {
+                const err11 = { instancePath: instancePath + "/rxcuiSteps/" + i0, schemaPath: "#/properties/rxcuiSteps/else/items/minimum", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" };
+                if (vErrors === null) {
+                  vErrors = [err11];
+                } else {
+                  vErrors.push(err11);
+                }
+                errors++;
+              }
+              if (!formats24.validate(data3)) {
+                const err12 = { instancePath: instancePath + "/rxcuiSteps/" + i0, schemaPath: "#/properties/rxcuiSteps/else/items/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+                if (vErrors === null) {
+                  vErrors = [err12];
+                } else {
+                  vErrors.push(err12);
+                }
+                errors++;
+              }
+            }
+          }
+        }
+        var _valid0 = _errs11 === errors;
+        valid2 = _valid0;
+      }
+      if (!valid2) {
+        const err13 = { instancePath: instancePath + "/rxcuiSteps", schemaPath: "#/properties/rxcuiSteps/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err13];
+        } else {
+          vErrors.push(err13);
+        }
+        errors++;
+      }
+      if (Array.isArray(data2)) {
+        if (data2.length > 50000) {
+          const err14 = { instancePath: instancePath + "/rxcuiSteps", schemaPath: "#/properties/rxcuiSteps/maxItems", keyword: "maxItems", params: { limit: 50000 }, message: "must NOT have more than 50000 items" };
+          if (vErrors === null) {
+            vErrors = [err14];
+          } else {
+            vErrors.push(err14);
+          }
+          errors++;
+        }
+      } else {
+        const err15 = { instancePath: instancePath + "/rxcuiSteps", schemaPath: "#/properties/rxcuiSteps/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err15];
+        } else {
+          vErrors.push(err15);
+        }
+        errors++;
+      }
+    }
+    if (data.terms !== undefined && func3.call(data, "terms")) {
+      let data4 = data.terms;
+      const _errs16 = errors;
+      let valid5 = true;
+      const _errs17 = errors;
+      if (Array.isArray(data4)) {
+        if (data4.length < 2001) {
+          const err16 = {};
+          if (vErrors === null) {
+            vErrors = [err16];
+          } else {
+            vErrors.push(err16);
+          }
+          errors++;
+        }
+      }
+      var _valid1 = _errs17 === errors;
+      errors = _errs16;
+      if (vErrors !== null) {
+        if (_errs16) {
+          vErrors.length = _errs16;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid1) {
+        const _errs18 = errors;
+        if (Array.isArray(data4)) {
+          const len1 = data4.length;
+          for (let i1 = 0;i1 < len1; i1++) {
+            let data5 = data4[i1];
+            if (data5 && typeof data5 == "object" && !Array.isArray(data5)) {
+              if (data5.tiers === undefined || !func3.call(data5, "tiers")) {
+                const err17 = { instancePath: instancePath + "/terms/" + i1, schemaPath: "#/properties/terms/else/items/required", keyword: "required", params: { missingProperty: "tiers" }, message: "must have required property '" + "tiers" + "'" };
+                if (vErrors === null) {
+                  vErrors = [err17];
+                } else {
+                  vErrors.push(err17);
+                }
+                errors++;
+              }
+              for (const key1 of Object.keys(data5)) {
+                if (!(key1 === "tiers" || key1 === "needsPriorAuthorization" || key1 === "needsStepTherapy" || key1 === "hasQuantityLimit")) {
+                  const err18 = { instancePath: instancePath + "/terms/" + i1, schemaPath: "#/properties/terms/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["tiers", "needsPriorAuthorization", "needsStepTherapy", "hasQuantityLimit"] }, message: "must NOT have additional properties" };
+                  if (vErrors === null) {
+                    vErrors = [err18];
+                  } else {
+                    vErrors.push(err18);
+                  }
+                  errors++;
+                }
+              }
+              if (data5.tiers !== undefined && func3.call(data5, "tiers")) {
+                let data6 = data5.tiers;
+                const _errs24 = errors;
+                let valid9 = true;
+                const _errs25 = errors;
+                if (Array.isArray(data6)) {
+                  if (data6.length < 11) {
+                    const err19 = {};
+                    if (vErrors === null) {
+                      vErrors = [err19];
+                    } else {
+                      vErrors.push(err19);
+                    }
+                    errors++;
+                  }
+                }
+                var _valid2 = _errs25 === errors;
+                errors = _errs24;
+                if (vErrors !== null) {
+                  if (_errs24) {
+                    vErrors.length = _errs24;
+                  } else {
+                    vErrors = null;
+                  }
+                }
+                if (!_valid2) {
+                  const _errs26 = errors;
+                  if (Array.isArray(data6)) {
+                    const len2 = data6.length;
+                    for (let i2 = 0;i2 < len2; i2++) {
+                      let data7 = data6[i2];
+                      if (typeof data7 === "string") {
+                        if (data7.length > 256 && func0(data7) > 256) {
+                          const err20 = { instancePath: instancePath + "/terms/" + i1 + "/tiers/" + i2, schemaPath: "#/$defs/Words/maxLength", keyword: "maxLength", params: { limit: 256 }, message: "must NOT have more than 256 characters" };
+                          if (vErrors === null) {
+                            vErrors = [err20];
+                          } else {
+                            vErrors.push(err20);
+                          }
+                          errors++;
+                        }
+                        if (data7.length < 2 && func0(data7) < 1) {
+                          const err21 = { instancePath: instancePath + "/terms/" + i1 + "/tiers/" + i2, schemaPath: "#/$defs/Words/minLength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" };
+                          if (vErrors === null) {
+                            vErrors = [err21];
+                          } else {
+                            vErrors.push(err21);
+                          }
+                          errors++;
+                        }
+                        if (!pattern5.test(data7)) {
+                          const err22 = { instancePath: instancePath + "/terms/" + i1 + "/tiers/" + i2, schemaPath: "#/$defs/Words/pattern", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' };
+                          if (vErrors === null) {
+                            vErrors = [err22];
+                          } else {
+                            vErrors.push(err22);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err23 = { instancePath: instancePath + "/terms/" + i1 + "/tiers/" + i2, schemaPath: "#/$defs/Words/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                        if (vErrors === null) {
+                          vErrors = [err23];
+                        } else {
+                          vErrors.push(err23);
+                        }
+                        errors++;
+                      }
+                    }
+                  }
+                  var _valid2 = _errs26 === errors;
+                  valid9 = _valid2;
+                }
+                if (!valid9) {
+                  const err24 = { instancePath: instancePath + "/terms/" + i1 + "/tiers", schemaPath: "#/properties/terms/else/items/properties/tiers/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+                  if (vErrors === null) {
+                    vErrors = [err24];
+                  } else {
+                    vErrors.push(err24);
+                  }
+                  errors++;
+                }
+                if (Array.isArray(data6)) {
+                  if (data6.length > 10) {
+                    const err25 = { instancePath: instancePath + "/terms/" + i1 + "/tiers", schemaPath: "#/properties/terms/else/items/properties/tiers/maxItems", keyword: "maxItems", params: { limit: 10 }, message: "must NOT have more than 10 items" };
+                    if (vErrors === null) {
+                      vErrors = [err25];
+                    } else {
+                      vErrors.push(err25);
+                    }
+                    errors++;
+                  }
+                } else {
+                  const err26 = { instancePath: instancePath + "/terms/" + i1 + "/tiers", schemaPath: "#/properties/terms/else/items/properties/tiers/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+                  if (vErrors === null) {
+                    vErrors = [err26];
+                  } else {
+                    vErrors.push(err26);
+                  }
+                  errors++;
+                }
+              }
+              if (data5.needsPriorAuthorization !== undefined && func3.call(data5, "needsPriorAuthorization")) {
+                if (typeof data5.needsPriorAuthorization !== "boolean") {
+                  const err27 = { instancePath: instancePath + "/terms/" + i1 + "/needsPriorAuthorization", schemaPath: "#/properties/terms/else/items/properties/needsPriorAuthorization/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+                  if (vErrors === null) {
+                    vErrors = [err27];
+                  } else {
+                    vErrors.push(err27);
+                  }
+                  errors++;
+                }
+              }
+              if (data5.needsStepTherapy !== undefined && func3.call(data5, "needsStepTherapy")) {
+                if (typeof data5.needsStepTherapy !== "boolean") {
+                  const err28 = { instancePath: instancePath + "/terms/" + i1 + "/needsStepTherapy", schemaPath: "#/properties/terms/else/items/properties/needsStepTherapy/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+                  if (vErrors === null) {
+                    vErrors = [err28];
+                  } else {
+                    vErrors.push(err28);
+                  }
+                  errors++;
+                }
+              }
+              if (data5.hasQuantityLimit !== undefined && func3.call(data5, "hasQuantityLimit")) {
+                if (typeof data5.hasQuantityLimit !== "boolean") {
+                  const err29 = { instancePath: instancePath + "/terms/" + i1 + "/hasQuantityLimit", schemaPath: "#/properties/terms/else/items/properties/hasQuantityLimit/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+                  if (vErrors === null) {
+                    vErrors = [err29];
+                  } else {
+                    vErrors.push(err29);
+                  }
+                  errors++;
+                }
+              }
+            } else {
+              const err30 = { instancePath: instancePath + "/terms/" + i1, schemaPath: "#/properties/terms/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+              if (vErrors === null) {
+                vErrors = [err30];
+              } else {
+                vErrors.push(err30);
+              }
+              errors++;
+            }
+          }
+        }
+        var _valid1 = _errs18 === errors;
+        valid5 = _valid1;
+      }
+      if (!valid5) {
+        const err31 = { instancePath: instancePath + "/terms", schemaPath: "#/properties/terms/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err31];
+        } else {
+          vErrors.push(err31);
+        }
+        errors++;
+      }
+      if (Array.isArray(data4)) {
+        if (data4.length > 2000) {
+          const err32 = { instancePath: instancePath + "/terms", schemaPath: "#/properties/terms/maxItems", keyword: "maxItems", params: { limit: 2000 }, message: "must NOT have more than 2000 items" };
+          if (vErrors === null) {
+            vErrors = [err32];
+          } else {
+            vErrors.push(err32);
+          }
+          errors++;
+        }
+      } else {
+        const err33 = { instancePath: instancePath + "/terms", schemaPath: "#/properties/terms/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err33];
+        } else {
+          vErrors.push(err33);
+        }
+        errors++;
+      }
+    }
+    if (data.lists !== undefined && func3.call(data, "lists")) {
+      let data11 = data.lists;
+      const _errs38 = errors;
+      let valid13 = true;
+      const _errs39 = errors;
+      if (Array.isArray(data11)) {
+        if (data11.length < 1001) {
+          const err34 = {};
+          if (vErrors === null) {
+            vErrors = [err34];
+          } else {
+            vErrors.push(err34);
+          }
+          errors++;
+        }
+      }
+      var _valid3 = _errs39 === errors;
+      errors = _errs38;
+      if (vErrors !== null) {
+        if (_errs38) {
+          vErrors.length = _errs38;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid3) {
+        const _errs40 = errors;
+        if (Array.isArray(data11)) {
+          const len3 = data11.length;
+          for (let i3 = 0;i3 < len3; i3++) {
+            let data12 = data11[i3];
+            if (data12 && typeof data12 == "object" && !Array.isArray(data12)) {
+              if (data12.planIds === undefined || !func3.call(data12, "planIds")) {
+                const err35 = { instancePath: instancePath + "/lists/" + i3, schemaPath: "#/properties/lists/else/items/required", keyword: "required", params: { missingProperty: "planIds" }, message: "must have required property '" + "planIds" + "'" };
+                if (vErrors === null) {
+                  vErrors = [err35];
+                } else {
+                  vErrors.push(err35);
+                }
+                errors++;
+              }
+              if (data12.terms === undefined || !func3.call(data12, "terms")) {
+                const err36 = { instancePath: instancePath + "/lists/" + i3, schemaPath: "#/properties/lists/else/items/required", keyword: "required", params: { missingProperty: "terms" }, message: "must have required property '" + "terms" + "'" };
+                if (vErrors === null) {
+                  vErrors = [err36];
+                } else {
+                  vErrors.push(err36);
+                }
+                errors++;
+              }
+              for (const key2 of Object.keys(data12)) {
+                if (!(key2 === "planIds" || key2 === "terms")) {
+                  const err37 = { instancePath: instancePath + "/lists/" + i3, schemaPath: "#/properties/lists/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["planIds", "terms"] }, message: "must NOT have additional properties" };
+                  if (vErrors === null) {
+                    vErrors = [err37];
+                  } else {
+                    vErrors.push(err37);
+                  }
+                  errors++;
+                }
+              }
+              if (data12.planIds !== undefined && func3.call(data12, "planIds")) {
+                let data13 = data12.planIds;
+                const _errs46 = errors;
+                let valid17 = true;
+                const _errs47 = errors;
+                if (Array.isArray(data13)) {
+                  if (data13.length < 1001) {
+                    const err38 = {};
+                    if (vErrors === null) {
+                      vErrors = [err38];
+                    } else {
+                      vErrors.push(err38);
+                    }
+                    errors++;
+                  }
+                }
+                var _valid4 = _errs47 === errors;
+                errors = _errs46;
+                if (vErrors !== null) {
+                  if (_errs46) {
+                    vErrors.length = _errs46;
+                  } else {
+                    vErrors = null;
+                  }
+                }
+                if (!_valid4) {
+                  const _errs48 = errors;
+                  if (Array.isArray(data13)) {
+                    const len4 = data13.length;
+                    for (let i4 = 0;i4 < len4; i4++) {
+                      let data14 = data13[i4];
+                      if (typeof data14 === "string") {
+                        if (data14.length > 14 && func0(data14) > 14) {
+                          const err39 = { instancePath: instancePath + "/lists/" + i3 + "/planIds/" + i4, schemaPath: "#/properties/lists/else/items/properties/planIds/else/items/maxLength", keyword: "maxLength", params: { limit: 14 }, message: "must NOT have more than 14 characters" };
+                          if (vErrors === null) {
+                            vErrors = [err39];
+                          } else {
+                            vErrors.push(err39);
+                          }
+                          errors++;
+                        }
+                        if (data14.length < 28 && func0(data14) < 14) {
+                          const err40 = { instancePath: instancePath + "/lists/" + i3 + "/planIds/" + i4, schemaPath: "#/properties/lists/else/items/properties/planIds/else/items/minLength", keyword: "minLength", params: { limit: 14 }, message: "must NOT have fewer than 14 characters" };
+                          if (vErrors === null) {
+                            vErrors = [err40];
+                          } else {
+                            vErrors.push(err40);
+                          }
+                          errors++;
+                        }
+                        if (!pattern109.test(data14)) {
+                          const err41 = { instancePath: instancePath + "/lists/" + i3 + "/planIds/" + i4, schemaPath: "#/properties/lists/else/items/properties/planIds/else/items/pattern", keyword: "pattern", params: { pattern: "^[0-9]{5}[A-Z]{2}[0-9]{7}$" }, message: 'must match pattern "' + "^[0-9]{5}[A-Z]{2}[0-9]{7}$" + '"' };
+                          if (vErrors === null) {
+                            vErrors = [err41];
+                          } else {
+                            vErrors.push(err41);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err42 = { instancePath: instancePath + "/lists/" + i3 + "/planIds/" + i4, schemaPath: "#/properties/lists/else/items/properties/planIds/else/items/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                        if (vErrors === null) {
+                          vErrors = [err42];
+                        } else {
+                          vErrors.push(err42);
+                        }
+                        errors++;
+                      }
+                    }
+                  }
+                  var _valid4 = _errs48 === errors;
+                  valid17 = _valid4;
+                }
+                if (!valid17) {
+                  const err43 = { instancePath: instancePath + "/lists/" + i3 + "/planIds", schemaPath: "#/properties/lists/else/items/properties/planIds/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+                  if (vErrors === null) {
+                    vErrors = [err43];
+                  } else {
+                    vErrors.push(err43);
+                  }
+                  errors++;
+                }
+                if (Array.isArray(data13)) {
+                  if (data13.length > 1000) {
+                    const err44 = { instancePath: instancePath + "/lists/" + i3 + "/planIds", schemaPath: "#/properties/lists/else/items/properties/planIds/maxItems", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" };
+                    if (vErrors === null) {
+                      vErrors = [err44];
+                    } else {
+                      vErrors.push(err44);
+                    }
+                    errors++;
+                  }
+                  if (data13.length < 1) {
+                    const err45 = { instancePath: instancePath + "/lists/" + i3 + "/planIds", schemaPath: "#/properties/lists/else/items/properties/planIds/minItems", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" };
+                    if (vErrors === null) {
+                      vErrors = [err45];
+                    } else {
+                      vErrors.push(err45);
+                    }
+                    errors++;
+                  }
+                } else {
+                  const err46 = { instancePath: instancePath + "/lists/" + i3 + "/planIds", schemaPath: "#/properties/lists/else/items/properties/planIds/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+                  if (vErrors === null) {
+                    vErrors = [err46];
+                  } else {
+                    vErrors.push(err46);
+                  }
+                  errors++;
+                }
+              }
+              if (data12.terms !== undefined && func3.call(data12, "terms")) {
+                let data15 = data12.terms;
+                const _errs53 = errors;
+                let valid20 = true;
+                const _errs54 = errors;
+                if (Array.isArray(data15)) {
+                  if (data15.length < 50001) {
+                    const err47 = {};
+                    if (vErrors === null) {
+                      vErrors = [err47];
+                    } else {
+                      vErrors.push(err47);
+                    }
+                    errors++;
+                  }
+                }
+                var _valid5 = _errs54 === errors;
+                errors = _errs53;
+                if (vErrors !== null) {
+                  if (_errs53) {
+                    vErrors.length = _errs53;
+                  } else {
+                    vErrors = null;
+                  }
+                }
+                if (!_valid5) {
+                  const _errs55 = errors;
+                  if (Array.isArray(data15)) {
+                    const len5 = data15.length;
+                    for (let i5 = 0;i5 < len5; i5++) {
+                      let data16 = data15[i5];
+                      if (!(typeof data16 == "number" && (!(data16 % 1) && !isNaN(data16)) && isFinite(data16))) {
+                        const err48 = { instancePath: instancePath + "/lists/" + i3 + "/terms/" + i5, schemaPath: "#/properties/lists/else/items/properties/terms/else/items/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+                        if (vErrors === null) {
+                          vErrors = [err48];
+                        } else {
+                          vErrors.push(err48);
+                        }
+                        errors++;
+                      }
+                      if (typeof data16 == "number" && isFinite(data16)) {
+                        if (data16 > 2000 || isNaN(data16)) {
+                          const err49 = { instancePath: instancePath + "/lists/" + i3 + "/terms/" + i5, schemaPath: "#/properties/lists/else/items/properties/terms/else/items/maximum", keyword: "maximum", params: { comparison: "<=", limit: 2000 }, message: "must be <= 2000" };
+                          if (vErrors === null) {
+                            vErrors = [err49];
+                          } else {
+                            vErrors.push(err49);
+                          }
+                          errors++;
+                        }
+                        if (data16 < 0 || isNaN(data16)) {
+                          const err50 = { instancePath: instancePath + "/lists/" + i3 + "/terms/" + i5, schemaPath: "#/properties/lists/else/items/properties/terms/else/items/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+                          if (vErrors === null) {
+                            vErrors = [err50];
+                          } else {
+                            vErrors.push(err50);
+                          }
+                          errors++;
+                        }
+                        if (!formats24.validate(data16)) {
+                          const err51 = { instancePath: instancePath + "/lists/" + i3 + "/terms/" + i5, schemaPath: "#/properties/lists/else/items/properties/terms/else/items/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+                          if (vErrors === null) {
+                            vErrors = [err51];
+                          } else {
+                            vErrors.push(err51);
+                          }
+                          errors++;
+                        }
+                      }
+                    }
+                  }
+                  var _valid5 = _errs55 === errors;
+                  valid20 = _valid5;
+                }
+                if (!valid20) {
+                  const err52 = { instancePath: instancePath + "/lists/" + i3 + "/terms", schemaPath: "#/properties/lists/else/items/properties/terms/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+                  if (vErrors === null) {
+                    vErrors = [err52];
+                  } else {
+                    vErrors.push(err52);
+                  }
+                  errors++;
+                }
+                if (Array.isArray(data15)) {
+                  if (data15.length > 50000) {
+                    const err53 = { instancePath: instancePath + "/lists/" + i3 + "/terms", schemaPath: "#/properties/lists/else/items/properties/terms/maxItems", keyword: "maxItems", params: { limit: 50000 }, message: "must NOT have more than 50000 items" };
+                    if (vErrors === null) {
+                      vErrors = [err53];
+                    } else {
+                      vErrors.push(err53);
+                    }
+                    errors++;
+                  }
+                } else {
+                  const err54 = { instancePath: instancePath + "/lists/" + i3 + "/terms", schemaPath: "#/properties/lists/else/items/properties/terms/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+                  if (vErrors === null) {
+                    vErrors = [err54];
+                  } else {
+                    vErrors.push(err54);
+                  }
+                  errors++;
+                }
+              }
+            } else {
+              const err55 = { instancePath: instancePath + "/lists/" + i3, schemaPath: "#/properties/lists/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+              if (vErrors === null) {
+                vErrors = [err55];
+              } else {
+                vErrors.push(err55);
+              }
+              errors++;
+            }
+          }
+        }
+        var _valid3 = _errs40 === errors;
+        valid13 = _valid3;
+      }
+      if (!valid13) {
+        const err56 = { instancePath: instancePath + "/lists", schemaPath: "#/properties/lists/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err56];
+        } else {
+          vErrors.push(err56);
+        }
+        errors++;
+      }
+      if (Array.isArray(data11)) {
+        if (data11.length > 1000) {
+          const err57 = { instancePath: instancePath + "/lists", schemaPath: "#/properties/lists/maxItems", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" };
+          if (vErrors === null) {
+            vErrors = [err57];
+          } else {
+            vErrors.push(err57);
+          }
+          errors++;
+        }
+      } else {
+        const err58 = { instancePath: instancePath + "/lists", schemaPath: "#/properties/lists/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err58];
+        } else {
+          vErrors.push(err58);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err59 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    if (vErrors === null) {
+      vErrors = [err59];
+    } else {
+      vErrors.push(err59);
+    }
+    errors++;
+  }
+  validate1127.errors = vErrors;
+  return errors === 0;
+}
+function validate1126(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1127(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1127.errors : append(vErrors, validate1127.errors);
+    errors = vErrors.length;
+  }
+  validate1126.errors = vErrors;
+  return errors === 0;
+}
+var checkDrugNames = validate1129;
+var pattern113 = new RegExp("^[1-9][0-9]*$", "u");
+function validate1130(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.items === undefined || !func3.call(data, "items")) {
+      const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "items")) {
+        const err1 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["items"] }, message: "must NOT have additional properties" };
+        if (vErrors === null) {
+          vErrors = [err1];
+        } else {
+          vErrors.push(err1);
+        }
+        errors++;
+      }
+    }
+    if (data.items !== undefined && func3.call(data, "items")) {
+      let data0 = data.items;
+      const _errs4 = errors;
+      let valid1 = true;
+      const _errs5 = errors;
+      if (Array.isArray(data0)) {
+        if (data0.length < 50001) {
+          const err2 = {};
+          if (vErrors === null) {
+            vErrors = [err2];
+          } else {
+            vErrors.push(err2);
+          }
+          errors++;
+        }
+      }
+      var _valid0 = _errs5 === errors;
+      errors = _errs4;
+      if (vErrors !== null) {
+        if (_errs4) {
+          vErrors.length = _errs4;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs6 = errors;
+        if (Array.isArray(data0)) {
+          const len0 = data0.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            let data1 = data0[i0];
+            if (data1 && typeof data1 == "object" && !Array.isArray(data1)) {
+              if (data1.name === undefined || !func3.call(data1, "name")) {
+                const err3 = { instancePath: instancePath + "/items/" + i0, schemaPath: "#/properties/items/else/items/required", keyword: "required", params: { missingProperty: "name" }, message: "must have required property '" + "name" + "'" };
+                if (vErrors === null) {
+                  vErrors = [err3];
+                } else {
+                  vErrors.push(err3);
+                }
+                errors++;
+              }
+              if (data1.products === undefined || !func3.call(data1, "products")) {
+                const err4 = { instancePath: instancePath + "/items/" + i0, schemaPath: "#/properties/items/else/items/required", keyword: "required", params: { missingProperty: "products" }, message: "must have required property '" + "products" + "'" };
+                if (vErrors === null) {
+                  vErrors = [err4];
+                } else {
+                  vErrors.push(err4);
+                }
+                errors++;
+              }
+              for (const key1 of Object.keys(data1)) {
+                if (!(key1 === "name" || key1 === "genericName" || key1 === "synonym" || key1 === "products")) {
+                  const err5 = { instancePath: instancePath + "/items/" + i0, schemaPath: "#/properties/items/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["name", "genericName", "synonym", "products"] }, message: "must NOT have additional properties" };
+                  if (vErrors === null) {
+                    vErrors = [err5];
+                  } else {
+                    vErrors.push(err5);
+                  }
+                  errors++;
+                }
+              }
+              if (data1.name !== undefined && func3.call(data1, "name")) {
+                let data2 = data1.name;
+                if (typeof data2 === "string") {
+                  if (data2.length > 256 && func0(data2) > 256) {
+                    const err6 = { instancePath: instancePath + "/items/" + i0 + "/name", schemaPath: "#/$defs/Words/maxLength", keyword: "maxLength", params: { limit: 256 }, message: "must NOT have more than 256 characters" };
+                    if (vErrors === null) {
+                      vErrors = [err6];
+                    } else {
+                      vErrors.push(err6);
+                    }
+                    errors++;
+                  }
+                  if (data2.length < 2 && func0(data2) < 1) {
+                    const err7 = { instancePath: instancePath + "/items/" + i0 + "/name", schemaPath: "#/$defs/Words/minLength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" };
+                    if (vErrors === null) {
+                      vErrors = [err7];
+                    } else {
+                      vErrors.push(err7);
+                    }
+                    errors++;
+                  }
+                  if (!pattern5.test(data2)) {
+                    const err8 = { instancePath: instancePath + "/items/" + i0 + "/name", schemaPath: "#/$defs/Words/pattern", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' };
+                    if (vErrors === null) {
+                      vErrors = [err8];
+                    } else {
+                      vErrors.push(err8);
+                    }
+                    errors++;
+                  }
+                } else {
+                  const err9 = { instancePath: instancePath + "/items/" + i0 + "/name", schemaPath: "#/$defs/Words/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                  if (vErrors === null) {
+                    vErrors = [err9];
+                  } else {
+                    vErrors.push(err9);
+                  }
+                  errors++;
+                }
+              }
+              if (data1.genericName !== undefined && func3.call(data1, "genericName")) {
+                let data3 = data1.genericName;
+                if (typeof data3 === "string") {
+                  if (data3.length > 256 && func0(data3) > 256) {
+                    const err10 = { instancePath: instancePath + "/items/" + i0 + "/genericName", schemaPath: "#/$defs/Words/maxLength", keyword: "maxLength", params: { limit: 256 }, message: "must NOT have more than 256 characters" };
+                    if (vErrors === null) {
+                      vErrors = [err10];
+                    } else {
+                      vErrors.push(err10);
+                    }
+                    errors++;
+                  }
+                  if (data3.length < 2 && func0(data3) < 1) {
+                    const err11 = { instancePath: instancePath + "/items/" + i0 + "/genericName", schemaPath: "#/$defs/Words/minLength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" };
+                    if (vErrors === null) {
+                      vErrors = [err11];
+                    } else {
+                      vErrors.push(err11);
+                    }
+                    errors++;
+                  }
+                  if (!pattern5.test(data3)) {
+                    const err12 = { instancePath: instancePath + "/items/" + i0 + "/genericName", schemaPath: "#/$defs/Words/pattern", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' };
+                    if (vErrors === null) {
+                      vErrors = [err12];
+                    } else {
+                      vErrors.push(err12);
+                    }
+                    errors++;
+                  }
+                } else {
+                  const err13 = { instancePath: instancePath + "/items/" + i0 + "/genericName", schemaPath: "#/$defs/Words/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                  if (vErrors === null) {
+                    vErrors = [err13];
+                  } else {
+                    vErrors.push(err13);
+                  }
+                  errors++;
+                }
+              }
+              if (data1.synonym !== undefined && func3.call(data1, "synonym")) {
+                let data4 = data1.synonym;
+                if (typeof data4 === "string") {
+                  if (data4.length > 256 && func0(data4) > 256) {
+                    const err14 = { instancePath: instancePath + "/items/" + i0 + "/synonym", schemaPath: "#/$defs/Words/maxLength", keyword: "maxLength", params: { limit: 256 }, message: "must NOT have more than 256 characters" };
+                    if (vErrors === null) {
+                      vErrors = [err14];
+                    } else {
+                      vErrors.push(err14);
+                    }
+                    errors++;
+                  }
+                  if (data4.length < 2 && func0(data4) < 1) {
+                    const err15 = { instancePath: instancePath + "/items/" + i0 + "/synonym", schemaPath: "#/$defs/Words/minLength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" };
+                    if (vErrors === null) {
+                      vErrors = [err15];
+                    } else {
+                      vErrors.push(err15);
+                    }
+                    errors++;
+                  }
+                  if (!pattern5.test(data4)) {
+                    const err16 = { instancePath: instancePath + "/items/" + i0 + "/synonym", schemaPath: "#/$defs/Words/pattern", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' };
+                    if (vErrors === null) {
+                      vErrors = [err16];
+                    } else {
+                      vErrors.push(err16);
+                    }
+                    errors++;
+                  }
+                } else {
+                  const err17 = { instancePath: instancePath + "/items/" + i0 + "/synonym", schemaPath: "#/$defs/Words/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                  if (vErrors === null) {
+                    vErrors = [err17];
+                  } else {
+                    vErrors.push(err17);
+                  }
+                  errors++;
+                }
+              }
+              if (data1.products !== undefined && func3.call(data1, "products")) {
+                let data5 = data1.products;
+                const _errs21 = errors;
+                let valid8 = true;
+                const _errs22 = errors;
+                if (Array.isArray(data5)) {
+                  if (data5.length < 1001) {
+                    const err18 = {};
+                    if (vErrors === null) {
+                      vErrors = [err18];
+                    } else {
+                      vErrors.push(err18);
+                    }
+                    errors++;
+                  }
+                }
+                var _valid1 = _errs22 === errors;
+                errors = _errs21;
+                if (vErrors !== null) {
+                  if (_errs21) {
+                    vErrors.length = _errs21;
+                  } else {
+                    vErrors = null;
+                  }
+                }
+                if (!_valid1) {
+                  const _errs23 = errors;
+                  if (Array.isArray(data5)) {
+                    const len1 = data5.length;
+                    for (let i1 = 0;i1 < len1; i1++) {
+                      let data6 = data5[i1];
+                      if (data6 && typeof data6 == "object" && !Array.isArray(data6)) {
+                        if (data6.rxcui === undefined || !func3.call(data6, "rxcui")) {
+                          const err19 = { instancePath: instancePath + "/items/" + i0 + "/products/" + i1, schemaPath: "#/properties/items/else/items/properties/products/else/items/required", keyword: "required", params: { missingProperty: "rxcui" }, message: "must have required property '" + "rxcui" + "'" };
+                          if (vErrors === null) {
+                            vErrors = [err19];
+                          } else {
+                            vErrors.push(err19);
+                          }
+                          errors++;
+                        }
+                        for (const key2 of Object.keys(data6)) {
+                          if (!(key2 === "rxcui" || key2 === "strength" || key2 === "genericRxcui" || key2 === "isRetired")) {
+                            const err20 = { instancePath: instancePath + "/items/" + i0 + "/products/" + i1, schemaPath: "#/properties/items/else/items/properties/products/else/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["rxcui", "strength", "genericRxcui", "isRetired"] }, message: "must NOT have additional properties" };
+                            if (vErrors === null) {
+                              vErrors = [err20];
+                            } else {
+                              vErrors.push(err20);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data6.rxcui !== undefined && func3.call(data6, "rxcui")) {
+                          let data7 = data6.rxcui;
+                          if (typeof data7 === "string") {
+                            if (data7.length > 8 && func0(data7) > 8) {
+                              const err21 = { instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/rxcui", schemaPath: "#/$defs/Rxcui/maxLength", keyword: "maxLength", params: { limit: 8 }, message: "must NOT have more than 8 characters" };
+                              if (vErrors === null) {
+                                vErrors = [err21];
+                              } else {
+                                vErrors.push(err21);
+                              }
+                              errors++;
+                            }
+                            if (data7.length < 2 && func0(data7) < 1) {
+                              const err22 = { instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/rxcui", schemaPath: "#/$defs/Rxcui/minLength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" };
+                              if (vErrors === null) {
+                                vErrors = [err22];
+                              } else {
+                                vErrors.push(err22);
+                              }
+                              errors++;
+                            }
+                            if (!pattern113.test(data7)) {
+                              const err23 = { instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/rxcui", schemaPath: "#/$defs/Rxcui/pattern", keyword: "pattern", params: { pattern: "^[1-9][0-9]*$" }, message: 'must match pattern "' + "^[1-9][0-9]*$" + '"' };
+                              if (vErrors === null) {
+                                vErrors = [err23];
+                              } else {
+                                vErrors.push(err23);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err24 = { instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/rxcui", schemaPath: "#/$defs/Rxcui/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                            if (vErrors === null) {
+                              vErrors = [err24];
+                            } else {
+                              vErrors.push(err24);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data6.strength !== undefined && func3.call(data6, "strength")) {
+                          let data8 = data6.strength;
+                          if (typeof data8 === "string") {
+                            if (data8.length > 256 && func0(data8) > 256) {
+                              const err25 = { instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/strength", schemaPath: "#/$defs/Words/maxLength", keyword: "maxLength", params: { limit: 256 }, message: "must NOT have more than 256 characters" };
+                              if (vErrors === null) {
+                                vErrors = [err25];
+                              } else {
+                                vErrors.push(err25);
+                              }
+                              errors++;
+                            }
+                            if (data8.length < 2 && func0(data8) < 1) {
+                              const err26 = { instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/strength", schemaPath: "#/$defs/Words/minLength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" };
+                              if (vErrors === null) {
+                                vErrors = [err26];
+                              } else {
+                                vErrors.push(err26);
+                              }
+                              errors++;
+                            }
+                            if (!pattern5.test(data8)) {
+                              const err27 = { instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/strength", schemaPath: "#/$defs/Words/pattern", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' };
+                              if (vErrors === null) {
+                                vErrors = [err27];
+                              } else {
+                                vErrors.push(err27);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err28 = { instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/strength", schemaPath: "#/$defs/Words/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                            if (vErrors === null) {
+                              vErrors = [err28];
+                            } else {
+                              vErrors.push(err28);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data6.genericRxcui !== undefined && func3.call(data6, "genericRxcui")) {
+                          let data9 = data6.genericRxcui;
+                          if (typeof data9 === "string") {
+                            if (data9.length > 8 && func0(data9) > 8) {
+                              const err29 = { instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/genericRxcui", schemaPath: "#/$defs/Rxcui/maxLength", keyword: "maxLength", params: { limit: 8 }, message: "must NOT have more than 8 characters" };
+                              if (vErrors === null) {
+                                vErrors = [err29];
+                              } else {
+                                vErrors.push(err29);
+                              }
+                              errors++;
+                            }
+                            if (data9.length < 2 && func0(data9) < 1) {
+                              const err30 = { instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/genericRxcui", schemaPath: "#/$defs/Rxcui/minLength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" };
+                              if (vErrors === null) {
+                                vErrors = [err30];
+                              } else {
+                                vErrors.push(err30);
+                              }
+                              errors++;
+                            }
+                            if (!pattern113.test(data9)) {
+                              const err31 = { instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/genericRxcui", schemaPath: "#/$defs/Rxcui/pattern", keyword: "pattern", params: { pattern: "^[1-9][0-9]*$" }, message: 'must match pattern "' + "^[1-9][0-9]*$" + '"' };
+                              if (vErrors === null) {
+                                vErrors = [err31];
+                              } else {
+                                vErrors.push(err31);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err32 = { instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/genericRxcui", schemaPath: "#/$defs/Rxcui/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                            if (vErrors === null) {
+                              vErrors = [err32];
+                            } else {
+                              vErrors.push(err32);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data6.isRetired !== undefined && func3.call(data6, "isRetired")) {
+                          if (typeof data6.isRetired !== "boolean") {
+                            const err33 = { instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/isRetired", schemaPath: "#/properties/items/else/items/properties/products/else/items/properties/isRetired/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+                            if (vErrors === null) {
+                              vErrors = [err33];
+                            } else {
+                              vErrors.push(err33);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err34 = { instancePath: instancePath + "/items/" + i0 + "/products/" + i1, schemaPath: "#/properties/items/else/items/properties/products/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+                        if (vErrors === null) {
+                          vErrors = [err34];
+                        } else {
+                          vErrors.push(err34);
+                        }
+                        errors++;
+                      }
+                    }
+                  }
+                  var _valid1 = _errs23 === errors;
+                  valid8 = _valid1;
+                }
+                if (!valid8) {
+                  const err35 = { instancePath: instancePath + "/items/" + i0 + "/products", schemaPath: "#/properties/items/else/items/properties/products/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+                  if (vErrors === null) {
+                    vErrors = [err35];
+                  } else {
+                    vErrors.push(err35);
+                  }
+                  errors++;
+                }
+                if (Array.isArray(data5)) {
+                  if (data5.length > 1000) {
+                    const err36 = { instancePath: instancePath + "/items/" + i0 + "/products", schemaPath: "#/properties/items/else/items/properties/products/maxItems", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" };
+                    if (vErrors === null) {
+                      vErrors = [err36];
+                    } else {
+                      vErrors.push(err36);
+                    }
+                    errors++;
+                  }
+                  if (data5.length < 1) {
+                    const err37 = { instancePath: instancePath + "/items/" + i0 + "/products", schemaPath: "#/properties/items/else/items/properties/products/minItems", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" };
+                    if (vErrors === null) {
+                      vErrors = [err37];
+                    } else {
+                      vErrors.push(err37);
+                    }
+                    errors++;
+                  }
+                } else {
+                  const err38 = { instancePath: instancePath + "/items/" + i0 + "/products", schemaPath: "#/properties/items/else/items/properties/products/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+                  if (vErrors === null) {
+                    vErrors = [err38];
+                  } else {
+                    vErrors.push(err38);
+                  }
+                  errors++;
+                }
+              }
+            } else {
+              const err39 = { instancePath: instancePath + "/items/" + i0, schemaPath: "#/properties/items/else/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+              if (vErrors === null) {
+                vErrors = [err39];
+              } else {
+                vErrors.push(err39);
+              }
+              errors++;
+            }
+          }
+        }
+        var _valid0 = _errs6 === errors;
+        valid1 = _valid0;
+      }
+      if (!valid1) {
+        const err40 = { instancePath: instancePath + "/items", schemaPath: "#/properties/items/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err40];
+        } else {
+          vErrors.push(err40);
+        }
+        errors++;
+      }
+      if (Array.isArray(data0)) {
+        if (data0.length > 50000) {
+          const err41 = { instancePath: instancePath + "/items", schemaPath: "#/properties/items/maxItems", keyword: "maxItems", params: { limit: 50000 }, message: "must NOT have more than 50000 items" };
+          if (vErrors === null) {
+            vErrors = [err41];
+          } else {
+            vErrors.push(err41);
+          }
+          errors++;
+        }
+      } else {
+        const err42 = { instancePath: instancePath + "/items", schemaPath: "#/properties/items/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err42];
+        } else {
+          vErrors.push(err42);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err43 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    if (vErrors === null) {
+      vErrors = [err43];
+    } else {
+      vErrors.push(err43);
+    }
+    errors++;
+  }
+  validate1130.errors = vErrors;
+  return errors === 0;
+}
+function validate1129(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1130(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1130.errors : append(vErrors, validate1130.errors);
+    errors = vErrors.length;
+  }
+  validate1129.errors = vErrors;
+  return errors === 0;
+}
+var checkEntityTag = validate1132;
+function validate1132(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7012,12 +8279,12 @@ function validate1103(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1103.errors = vErrors;
+  validate1132.errors = vErrors;
   return errors === 0;
 }
-var checkEntityTags = validate1104;
+var checkEntityTags = validate1133;
 var pattern4 = new RegExp('^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$', "u");
-function validate1104(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1133(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7048,11 +8315,11 @@ function validate1104(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1104.errors = vErrors;
+  validate1133.errors = vErrors;
   return errors === 0;
 }
-var checkFindPlacesQueryLimit = validate1048;
-function validate1048(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkFindPlacesQueryLimit = validate1071;
+function validate1071(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7084,11 +8351,11 @@ function validate1048(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1048.errors = vErrors;
+  validate1071.errors = vErrors;
   return errors === 0;
 }
-var checkGetMarketPathPlanYear = validate1049;
-function validate1049(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetMarketPathPlanYear = validate1072;
+function validate1072(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7120,11 +8387,11 @@ function validate1049(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1049.errors = vErrors;
+  validate1072.errors = vErrors;
   return errors === 0;
 }
-var checkGetPlanQueryAsOf = validate1050;
-function validate1050(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetPlanQueryAsOf = validate1073;
+function validate1073(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7146,14 +8413,13 @@ function validate1050(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1050.errors = vErrors;
+  validate1073.errors = vErrors;
   return errors === 0;
 }
-var checkGroupQuote = validate1105;
-var schema440 = { type: "object", additionalProperties: false, required: ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", format: "int32" }, employees: { type: "array", items: { type: "object", additionalProperties: false, properties: { error: { $ref: "#/$defs/Note" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, lowestSilver: { $ref: "#/$defs/Dollars" }, plan: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" } } }, allowance: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" }, affordableCost: { $ref: "#/$defs/Dollars" }, isAffordable: { type: "boolean" }, minimumAllowance: { $ref: "#/$defs/Dollars" } } } }, failedTotal: { type: "integer", format: "int32" }, affordableTotal: { type: "integer", format: "int32" }, minimumAllowance: { $ref: "#/$defs/Dollars" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/GroupQuoteItem" } }, total: { type: "integer", format: "int32" }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, leftOutTotal: { type: "integer", format: "int32" }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
-var formats24 = require_formats().fullFormats.int32;
-var schema270 = { type: "object", additionalProperties: { type: ["string", "number"] } };
-function validate136(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGroupQuote = validate1134;
+var schema468 = { type: "object", additionalProperties: false, required: ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", format: "int32" }, employees: { type: "array", items: { type: "object", additionalProperties: false, properties: { error: { $ref: "#/$defs/Note" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, lowestSilver: { $ref: "#/$defs/Dollars" }, plan: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" } } }, allowance: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" }, affordableCost: { $ref: "#/$defs/Dollars" }, isAffordable: { type: "boolean" }, minimumAllowance: { $ref: "#/$defs/Dollars" } } } }, failedTotal: { type: "integer", format: "int32" }, affordableTotal: { type: "integer", format: "int32" }, minimumAllowance: { $ref: "#/$defs/Dollars" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/GroupQuoteItem" } }, total: { type: "integer", format: "int32" }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, leftOutTotal: { type: "integer", format: "int32" }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
+var schema284 = { type: "object", additionalProperties: { type: ["string", "number"] } };
+function validate143(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -7214,7 +8480,7 @@ function validate136(data, { instancePath = "", parentData, parentDataProperty, 
         for (const key1 of Object.keys(data2)) {
           let data3 = data2[key1];
           if (typeof data3 !== "string" && !(typeof data3 == "number" && isFinite(data3))) {
-            const err5 = { instancePath: instancePath + "/values/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), schemaPath: "#/$defs/TextValues/additionalProperties/type", keyword: "type", params: { type: schema270.additionalProperties.type }, message: "must be string,number" };
+            const err5 = { instancePath: instancePath + "/values/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), schemaPath: "#/$defs/TextValues/additionalProperties/type", keyword: "type", params: { type: schema284.additionalProperties.type }, message: "must be string,number" };
             if (vErrors === null) {
               vErrors = [err5];
             } else {
@@ -7242,12 +8508,12 @@ function validate136(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate136.errors = vErrors;
+  validate143.errors = vErrors;
   return errors === 0;
 }
-var schema449 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "employerCost", "employeeCost"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, employerCost: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, familyDeductible: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, familyOutOfPocketLimit: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, services: { $ref: "#/$defs/QuotedServices" }, shares: { type: "array", items: { type: "object", additionalProperties: false, required: ["employee", "premium", "employerCost", "employeeCost"], properties: { employee: { type: "integer", format: "int32" }, premium: { $ref: "#/$defs/Dollars" }, employerCost: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" } } } } } };
-var schema364 = { type: "array", items: { type: "object", additionalProperties: false, required: ["service"], properties: { service: { type: "string" }, covered: { type: "boolean" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { type: "number" }, per: { $ref: "#/$defs/Per" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, text: { type: "string" }, limit: { type: "object", additionalProperties: false, required: ["quantity", "unit", "period"], properties: { quantity: { type: "number" }, unit: { type: "string" }, period: { type: "string" } } }, freeVisits: { type: "integer", format: "int32" }, copayVisits: { type: "integer", format: "int32" }, maxCopayDays: { type: "integer", format: "int32" }, maxCoinsurance: { $ref: "#/$defs/Dollars" }, isExcludedFromOutOfPocketLimit: { type: "boolean" } } } };
-function validate177(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema477 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "employerCost", "employeeCost"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, employerCost: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, familyDeductible: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, familyOutOfPocketLimit: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, services: { $ref: "#/$defs/QuotedServices" }, shares: { type: "array", items: { type: "object", additionalProperties: false, required: ["employee", "premium", "employerCost", "employeeCost"], properties: { employee: { type: "integer", format: "int32" }, premium: { $ref: "#/$defs/Dollars" }, employerCost: { $ref: "#/$defs/Dollars" }, employeeCost: { $ref: "#/$defs/Dollars" } } } } } };
+var schema390 = { type: "array", items: { type: "object", additionalProperties: false, required: ["service"], properties: { service: { type: "string" }, covered: { type: "boolean" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { type: "number" }, per: { $ref: "#/$defs/Per" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, text: { type: "string" }, limit: { type: "object", additionalProperties: false, required: ["quantity", "unit", "period"], properties: { quantity: { type: "number" }, unit: { type: "string" }, period: { type: "string" } } }, freeVisits: { type: "integer", format: "int32" }, copayVisits: { type: "integer", format: "int32" }, maxCopayDays: { type: "integer", format: "int32" }, maxCoinsurance: { $ref: "#/$defs/Dollars" }, isExcludedFromOutOfPocketLimit: { type: "boolean" } } } };
+function validate195(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (Array.isArray(data)) {
@@ -7265,7 +8531,7 @@ function validate177(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         for (const key0 of Object.keys(data0)) {
-          if (!func3.call(schema364.items.properties, key0)) {
+          if (!func3.call(schema390.items.properties, key0)) {
             const err1 = { instancePath: instancePath + "/" + i0, schemaPath: "#/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["service", "covered", "copay", "coinsurance", "per", "deductibleApplies", "text", "limit", "freeVisits", "copayVisits", "maxCopayDays", "maxCoinsurance", "isExcludedFromOutOfPocketLimit"] }, message: "must NOT have additional properties" };
             if (vErrors === null) {
               vErrors = [err1];
@@ -7590,10 +8856,10 @@ function validate177(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate177.errors = vErrors;
+  validate195.errors = vErrors;
   return errors === 0;
 }
-function validate219(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate242(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -7643,7 +8909,7 @@ function validate219(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema449.properties, key0)) {
+      if (!func3.call(schema477.properties, key0)) {
         const err5 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "planName", "issuer", "metalLevel", "planType", "premium", "employerCost", "employeeCost", "deductible", "familyDeductible", "drugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "isHsaEligible", "documents", "services", "shares"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err5];
@@ -7999,8 +9265,8 @@ function validate219(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.services !== undefined && func3.call(data, "services")) {
-      if (!validate177(data.services, { instancePath: instancePath + "/services", parentData: data, parentDataProperty: "services", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate177.errors : append(vErrors, validate177.errors);
+      if (!validate195(data.services, { instancePath: instancePath + "/services", parentData: data, parentDataProperty: "services", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate195.errors : append(vErrors, validate195.errors);
         errors = vErrors.length;
       }
     }
@@ -8176,10 +9442,10 @@ function validate219(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate219.errors = vErrors;
+  validate242.errors = vErrors;
   return errors === 0;
 }
-function validate1106(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1135(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -8238,7 +9504,7 @@ function validate1106(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema440.properties, key0)) {
+      if (!func3.call(schema468.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["kind", "planYear", "employees", "failedTotal", "affordableTotal", "minimumAllowance", "county", "countyName", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -8260,7 +9526,7 @@ function validate1106(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data0 === "small-group" || data0 === "ichra")) {
-        const err8 = { instancePath: instancePath + "/kind", schemaPath: "#/properties/kind/enum", keyword: "enum", params: { allowedValues: schema440.properties.kind.enum }, message: "must be equal to one of the allowed values" };
+        const err8 = { instancePath: instancePath + "/kind", schemaPath: "#/properties/kind/enum", keyword: "enum", params: { allowedValues: schema468.properties.kind.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err8];
         } else {
@@ -8300,7 +9566,7 @@ function validate1106(data, { instancePath = "", parentData, parentDataProperty,
           let data3 = data2[i0];
           if (data3 && typeof data3 == "object" && !Array.isArray(data3)) {
             for (const key1 of Object.keys(data3)) {
-              if (!func3.call(schema440.properties.employees.items.properties, key1)) {
+              if (!func3.call(schema468.properties.employees.items.properties, key1)) {
                 const err11 = { instancePath: instancePath + "/employees/" + i0, schemaPath: "#/properties/employees/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["error", "county", "countyName", "lowestSilver", "plan", "allowance", "employeeCost", "affordableCost", "isAffordable", "minimumAllowance"] }, message: "must NOT have additional properties" };
                 if (vErrors === null) {
                   vErrors = [err11];
@@ -8311,8 +9577,8 @@ function validate1106(data, { instancePath = "", parentData, parentDataProperty,
               }
             }
             if (data3.error !== undefined && func3.call(data3, "error")) {
-              if (!validate136(data3.error, { instancePath: instancePath + "/employees/" + i0 + "/error", parentData: data3, parentDataProperty: "error", rootData, dynamicAnchors })) {
-                vErrors = vErrors === null ? validate136.errors : append(vErrors, validate136.errors);
+              if (!validate143(data3.error, { instancePath: instancePath + "/employees/" + i0 + "/error", parentData: data3, parentDataProperty: "error", rootData, dynamicAnchors })) {
+                vErrors = vErrors === null ? validate143.errors : append(vErrors, validate143.errors);
                 errors = vErrors.length;
               }
             }
@@ -8698,8 +9964,8 @@ function validate1106(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data22)) {
         const len1 = data22.length;
         for (let i1 = 0;i1 < len1; i1++) {
-          if (!validate219(data22[i1], { instancePath: instancePath + "/items/" + i1, parentData: data22, parentDataProperty: i1, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate219.errors : append(vErrors, validate219.errors);
+          if (!validate242(data22[i1], { instancePath: instancePath + "/items/" + i1, parentData: data22, parentDataProperty: i1, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate242.errors : append(vErrors, validate242.errors);
             errors = vErrors.length;
           }
         }
@@ -8842,7 +10108,7 @@ function validate1106(data, { instancePath = "", parentData, parentDataProperty,
                   errors++;
                 }
                 if (!(data30 === "needs-zip-code" || data30 === "unknown-rate" || data30 === "no-family-tier" || data30 === "missing-variant" || data30 === "not-for-everyone")) {
-                  const err58 = { instancePath: instancePath + "/leftOut/" + i2 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/enum", keyword: "enum", params: { allowedValues: schema440.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" };
+                  const err58 = { instancePath: instancePath + "/leftOut/" + i2 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/enum", keyword: "enum", params: { allowedValues: schema468.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" };
                   if (vErrors === null) {
                     vErrors = [err58];
                   } else {
@@ -8922,8 +10188,8 @@ function validate1106(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data32)) {
         const len3 = data32.length;
         for (let i3 = 0;i3 < len3; i3++) {
-          if (!validate136(data32[i3], { instancePath: instancePath + "/assumptions/" + i3, parentData: data32, parentDataProperty: i3, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate136.errors : append(vErrors, validate136.errors);
+          if (!validate143(data32[i3], { instancePath: instancePath + "/assumptions/" + i3, parentData: data32, parentDataProperty: i3, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate143.errors : append(vErrors, validate143.errors);
             errors = vErrors.length;
           }
         }
@@ -8957,23 +10223,23 @@ function validate1106(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1106.errors = vErrors;
+  validate1135.errors = vErrors;
   return errors === 0;
 }
-function validate1105(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1134(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1106(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1106.errors : append(vErrors, validate1106.errors);
+  if (!validate1135(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1135.errors : append(vErrors, validate1135.errors);
     errors = vErrors.length;
   }
-  validate1105.errors = vErrors;
+  validate1134.errors = vErrors;
   return errors === 0;
 }
-var checkGroupQuoteRequest = validate1111;
-var schema425 = { type: "object", additionalProperties: false, required: ["kind", "employees"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, effectiveDate: { $ref: "#/$defs/Day" }, org: { $ref: "#/$defs/Org" }, employees: { type: "array", minItems: 1, maxItems: 5000, if: { minItems: 5001 }, else: { items: { $ref: "#/$defs/GroupEmployee" } } }, county: { $ref: "#/$defs/County" }, zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, contribution: { type: "object", additionalProperties: false, properties: { employee: { $ref: "#/$defs/Contribution" }, dependents: { $ref: "#/$defs/Contribution" } } }, exchange: { type: "string", enum: ["on", "off", "any"] }, filter: { $ref: "#/$defs/QuoteFilter" }, offset: { type: "integer", minimum: 0, maximum: 1e5 }, limit: { type: "integer", minimum: 0, maximum: 1000 }, services: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ServiceCode" } } }, include: { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["shares"] } } }, allowance: { $ref: "#/$defs/MonthlyPrice" } } };
-var schema428 = { type: "object", additionalProperties: false, properties: { people: { type: "array", maxItems: 50, if: { minItems: 51 }, else: { items: { type: "object", additionalProperties: false, properties: { age: { type: "number" }, usesTobacco: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] } } } } }, county: { type: "string", maxLength: 64 }, zipCode: { type: "string", maxLength: 64 }, income: { type: "number" }, allowance: { type: "number" } } };
-function validate207(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGroupQuoteRequest = validate1140;
+var schema453 = { type: "object", additionalProperties: false, required: ["kind", "employees"], properties: { kind: { type: "string", enum: ["small-group", "ichra"] }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, effectiveDate: { $ref: "#/$defs/Day" }, org: { $ref: "#/$defs/Org" }, employees: { type: "array", minItems: 1, maxItems: 5000, if: { minItems: 5001 }, else: { items: { $ref: "#/$defs/GroupEmployee" } } }, county: { $ref: "#/$defs/County" }, zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, contribution: { type: "object", additionalProperties: false, properties: { employee: { $ref: "#/$defs/Contribution" }, dependents: { $ref: "#/$defs/Contribution" } } }, exchange: { type: "string", enum: ["on", "off", "any"] }, filter: { $ref: "#/$defs/QuoteFilter" }, offset: { type: "integer", minimum: 0, maximum: 1e5 }, limit: { type: "integer", minimum: 0, maximum: 1000 }, services: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ServiceCode" } } }, include: { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["shares"] } } }, allowance: { $ref: "#/$defs/MonthlyPrice" } } };
+var schema456 = { type: "object", additionalProperties: false, properties: { people: { type: "array", maxItems: 50, if: { minItems: 51 }, else: { items: { type: "object", additionalProperties: false, properties: { age: { type: "number" }, usesTobacco: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] } } } } }, county: { type: "string", maxLength: 64 }, zipCode: { type: "string", maxLength: 64 }, income: { type: "number" }, allowance: { type: "number" } } };
+function validate230(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -9059,17 +10325,17 @@ function validate207(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate207.errors = vErrors;
+  validate230.errors = vErrors;
   return errors === 0;
 }
-var schema297 = { type: "object", additionalProperties: false, properties: { metalLevel: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/Words" } } }, planType: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/Words" } } }, issuer: { type: "array", maxItems: 50, if: { minItems: 51 }, else: { items: { $ref: "#/$defs/Words" } } }, objectId: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ObjectId" } } }, deductibleMax: { $ref: "#/$defs/Dollars" }, netPremiumMax: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" } } };
-function validate151(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema313 = { type: "object", additionalProperties: false, properties: { metalLevel: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/Words" } } }, planType: { type: "array", maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/Words" } } }, issuer: { type: "array", maxItems: 50, if: { minItems: 51 }, else: { items: { $ref: "#/$defs/Words" } } }, objectId: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ObjectId" } } }, deductibleMax: { $ref: "#/$defs/Dollars" }, netPremiumMax: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" }, coversDrugs: { type: "boolean" } } };
+function validate160(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema297.properties, key0)) {
-        const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["metalLevel", "planType", "issuer", "objectId", "deductibleMax", "netPremiumMax", "isHsaEligible", "isStandardized", "hasChildDental", "hasAdultDental"] }, message: "must NOT have additional properties" };
+      if (!func3.call(schema313.properties, key0)) {
+        const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["metalLevel", "planType", "issuer", "objectId", "deductibleMax", "netPremiumMax", "isHsaEligible", "isStandardized", "hasChildDental", "hasAdultDental", "coversDrugs"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
         } else {
@@ -9574,19 +10840,30 @@ function validate151(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
+    if (data.coversDrugs !== undefined && func3.call(data, "coversDrugs")) {
+      if (typeof data.coversDrugs !== "boolean") {
+        const err41 = { instancePath: instancePath + "/coversDrugs", schemaPath: "#/properties/coversDrugs/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err41];
+        } else {
+          vErrors.push(err41);
+        }
+        errors++;
+      }
+    }
   } else {
-    const err41 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err42 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err41];
+      vErrors = [err42];
     } else {
-      vErrors.push(err41);
+      vErrors.push(err42);
     }
     errors++;
   }
-  validate151.errors = vErrors;
+  validate160.errors = vErrors;
   return errors === 0;
 }
-function validate1112(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1141(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -9609,7 +10886,7 @@ function validate1112(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema425.properties, key0)) {
+      if (!func3.call(schema453.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["kind", "planYear", "effectiveDate", "org", "employees", "county", "zipCode", "contribution", "exchange", "filter", "offset", "limit", "services", "include", "allowance"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -9631,7 +10908,7 @@ function validate1112(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data0 === "small-group" || data0 === "ichra")) {
-        const err4 = { instancePath: instancePath + "/kind", schemaPath: "#/properties/kind/enum", keyword: "enum", params: { allowedValues: schema425.properties.kind.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/kind", schemaPath: "#/properties/kind/enum", keyword: "enum", params: { allowedValues: schema453.properties.kind.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -9855,7 +11132,7 @@ function validate1112(data, { instancePath = "", parentData, parentDataProperty,
                             errors++;
                           }
                           if (!(data10 === "self" || data10 === "spouse" || data10 === "dependent")) {
-                            const err21 = { instancePath: instancePath + "/employees/" + i0 + "/people/" + i1 + "/relationship", schemaPath: "#/$defs/GroupEmployee/properties/people/else/items/properties/relationship/enum", keyword: "enum", params: { allowedValues: schema428.properties.people.else.items.properties.relationship.enum }, message: "must be equal to one of the allowed values" };
+                            const err21 = { instancePath: instancePath + "/employees/" + i0 + "/people/" + i1 + "/relationship", schemaPath: "#/$defs/GroupEmployee/properties/people/else/items/properties/relationship/enum", keyword: "enum", params: { allowedValues: schema456.properties.people.else.items.properties.relationship.enum }, message: "must be equal to one of the allowed values" };
                             if (vErrors === null) {
                               vErrors = [err21];
                             } else {
@@ -10122,14 +11399,14 @@ function validate1112(data, { instancePath = "", parentData, parentDataProperty,
           }
         }
         if (data17.employee !== undefined && func3.call(data17, "employee")) {
-          if (!validate207(data17.employee, { instancePath: instancePath + "/contribution/employee", parentData: data17, parentDataProperty: "employee", rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate207.errors : append(vErrors, validate207.errors);
+          if (!validate230(data17.employee, { instancePath: instancePath + "/contribution/employee", parentData: data17, parentDataProperty: "employee", rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate230.errors : append(vErrors, validate230.errors);
             errors = vErrors.length;
           }
         }
         if (data17.dependents !== undefined && func3.call(data17, "dependents")) {
-          if (!validate207(data17.dependents, { instancePath: instancePath + "/contribution/dependents", parentData: data17, parentDataProperty: "dependents", rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate207.errors : append(vErrors, validate207.errors);
+          if (!validate230(data17.dependents, { instancePath: instancePath + "/contribution/dependents", parentData: data17, parentDataProperty: "dependents", rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate230.errors : append(vErrors, validate230.errors);
             errors = vErrors.length;
           }
         }
@@ -10155,7 +11432,7 @@ function validate1112(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data20 === "on" || data20 === "off" || data20 === "any")) {
-        const err48 = { instancePath: instancePath + "/exchange", schemaPath: "#/properties/exchange/enum", keyword: "enum", params: { allowedValues: schema425.properties.exchange.enum }, message: "must be equal to one of the allowed values" };
+        const err48 = { instancePath: instancePath + "/exchange", schemaPath: "#/properties/exchange/enum", keyword: "enum", params: { allowedValues: schema453.properties.exchange.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err48];
         } else {
@@ -10165,8 +11442,8 @@ function validate1112(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate151(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate151.errors : append(vErrors, validate151.errors);
+      if (!validate160(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate160.errors : append(vErrors, validate160.errors);
         errors = vErrors.length;
       }
     }
@@ -10368,7 +11645,7 @@ function validate1112(data, { instancePath = "", parentData, parentDataProperty,
               errors++;
             }
             if (!(data27 === "shares")) {
-              const err64 = { instancePath: instancePath + "/include/" + i3, schemaPath: "#/properties/include/else/items/enum", keyword: "enum", params: { allowedValues: schema425.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" };
+              const err64 = { instancePath: instancePath + "/include/" + i3, schemaPath: "#/properties/include/else/items/enum", keyword: "enum", params: { allowedValues: schema453.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" };
               if (vErrors === null) {
                 vErrors = [err64];
               } else {
@@ -10450,22 +11727,22 @@ function validate1112(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1112.errors = vErrors;
+  validate1141.errors = vErrors;
   return errors === 0;
 }
-function validate1111(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1140(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1112(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1112.errors : append(vErrors, validate1112.errors);
+  if (!validate1141(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1141.errors : append(vErrors, validate1141.errors);
     errors = vErrors.length;
   }
-  validate1111.errors = vErrors;
+  validate1140.errors = vErrors;
   return errors === 0;
 }
-var checkHeaderText = validate1117;
+var checkHeaderText = validate1146;
 var pattern2 = new RegExp("^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$", "u");
-function validate1117(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1146(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -10496,11 +11773,11 @@ function validate1117(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1117.errors = vErrors;
+  validate1146.errors = vErrors;
   return errors === 0;
 }
-var checkHealth = validate1118;
-function validate1118(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkHealth = validate1147;
+function validate1147(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10554,11 +11831,11 @@ function validate1118(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1118.errors = vErrors;
+  validate1147.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyKey = validate1051;
-function validate1051(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyKey = validate1074;
+function validate1074(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -10589,11 +11866,11 @@ function validate1051(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1051.errors = vErrors;
+  validate1074.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyReplayed = validate1052;
-function validate1052(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyReplayed = validate1075;
+function validate1075(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
@@ -10614,12 +11891,12 @@ function validate1052(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1052.errors = vErrors;
+  validate1075.errors = vErrors;
   return errors === 0;
 }
-var checkImportPlansQueryExisting = validate1053;
-var schema1084 = { type: "string", enum: ["keep", "replace"] };
-function validate1053(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkImportPlansQueryExisting = validate1076;
+var schema1112 = { type: "string", enum: ["keep", "replace"] };
+function validate1076(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -10632,7 +11909,7 @@ function validate1053(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "keep" || data === "replace")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1084.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1112.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -10640,12 +11917,12 @@ function validate1053(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1053.errors = vErrors;
+  validate1076.errors = vErrors;
   return errors === 0;
 }
-var checkIndexing = validate1119;
+var checkIndexing = validate1148;
 var schema250 = { type: "object", additionalProperties: false, required: ["objectId", "committed", "searchable", "state"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, committed: { type: "integer", minimum: 1 }, searchable: { type: "integer", minimum: 0 }, state: { type: "string", enum: ["pending", "searchable", "failed"] }, reason: { type: "string" }, timeline: { $ref: "#/$defs/Timeline" }, traceId: { type: "string", pattern: "^[0-9a-f]{32}$" } } };
-function validate1120(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1149(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10979,22 +12256,22 @@ function validate1120(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1120.errors = vErrors;
+  validate1149.errors = vErrors;
   return errors === 0;
 }
-function validate1119(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1148(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1120(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1120.errors : append(vErrors, validate1120.errors);
+  if (!validate1149(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1149.errors : append(vErrors, validate1149.errors);
     errors = vErrors.length;
   }
-  validate1119.errors = vErrors;
+  validate1148.errors = vErrors;
   return errors === 0;
 }
-var checkIndexingState = validate1054;
-var schema1085 = { type: "string", enum: ["pending", "searchable", "failed"] };
-function validate1054(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIndexingState = validate1077;
+var schema1113 = { type: "string", enum: ["pending", "searchable", "failed"] };
+function validate1077(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -11007,7 +12284,7 @@ function validate1054(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "pending" || data === "searchable" || data === "failed")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1085.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1113.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -11015,13 +12292,13 @@ function validate1054(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1054.errors = vErrors;
+  validate1077.errors = vErrors;
   return errors === 0;
 }
-var checkJsonPatch = validate1122;
+var checkJsonPatch = validate1151;
 var schema209 = { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { anyOf: [{ title: "add, replace or test", type: "object", required: ["op", "path", "value"], properties: { op: { type: "string", enum: ["add", "replace", "test"] }, path: { $ref: "#/$defs/JsonPointer" }, value: {} } }, { title: "remove", type: "object", required: ["op", "path"], properties: { op: { type: "string", const: "remove" }, path: { $ref: "#/$defs/JsonPointer" } } }, { title: "move or copy", type: "object", required: ["op", "from", "path"], properties: { op: { type: "string", enum: ["move", "copy"] }, from: { $ref: "#/$defs/JsonPointer" }, path: { $ref: "#/$defs/JsonPointer" } } }] } } };
 var pattern83 = new RegExp("^(?:/(?:[^~/]|~[01])*)*$", "u");
-function validate1123(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1152(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -11422,21 +12699,21 @@ function validate1123(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1123.errors = vErrors;
+  validate1152.errors = vErrors;
   return errors === 0;
 }
-function validate1122(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1151(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1123(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1123.errors : append(vErrors, validate1123.errors);
+  if (!validate1152(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1152.errors : append(vErrors, validate1152.errors);
     errors = vErrors.length;
   }
-  validate1122.errors = vErrors;
+  validate1151.errors = vErrors;
   return errors === 0;
 }
-var checkLimit = validate1055;
-function validate1055(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkLimit = validate1078;
+function validate1078(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -11468,11 +12745,11 @@ function validate1055(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1055.errors = vErrors;
+  validate1078.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAge = validate1056;
-function validate1056(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryAge = validate1079;
+function validate1079(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -11566,12 +12843,12 @@ function validate1056(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1056.errors = vErrors;
+  validate1079.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAttribute = validate1057;
-var pattern274 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
-function validate1057(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryAttribute = validate1080;
+var pattern286 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
+function validate1080(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -11622,7 +12899,7 @@ function validate1057(data, { instancePath = "", parentData, parentDataProperty,
             }
             errors++;
           }
-          if (!pattern274.test(data0)) {
+          if (!pattern286.test(data0)) {
             const err3 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/pattern", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" + '"' };
             if (vErrors === null) {
               vErrors = [err3];
@@ -11673,12 +12950,12 @@ function validate1057(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1057.errors = vErrors;
+  validate1080.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryFacets = validate1058;
-var schema1089 = { type: "array", maxItems: 6, if: { minItems: 7 }, else: { items: { type: "string", enum: ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
-function validate1058(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryFacets = validate1081;
+var schema1117 = { type: "array", maxItems: 6, if: { minItems: 7 }, else: { items: { type: "string", enum: ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
+function validate1081(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -11720,7 +12997,7 @@ function validate1058(data, { instancePath = "", parentData, parentDataProperty,
           errors++;
         }
         if (!(data0 === "planYear" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "issuer" || data0 === "planType")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1089.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1117.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -11761,12 +13038,12 @@ function validate1058(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1058.errors = vErrors;
+  validate1081.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryInclude = validate1059;
-var schema1090 = { type: "array", maxItems: 2, if: { minItems: 3 }, else: { items: { type: "string", enum: ["plan", "total"] } } };
-function validate1059(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryInclude = validate1082;
+var schema1118 = { type: "array", maxItems: 2, if: { minItems: 3 }, else: { items: { type: "string", enum: ["plan", "total"] } } };
+function validate1082(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -11808,7 +13085,7 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
           errors++;
         }
         if (!(data0 === "plan" || data0 === "total")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1090.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1118.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -11849,11 +13126,11 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1059.errors = vErrors;
+  validate1082.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMarket = validate1060;
-function validate1060(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMarket = validate1083;
+function validate1083(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -11955,11 +13232,11 @@ function validate1060(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1060.errors = vErrors;
+  validate1083.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMetalLevel = validate1061;
-function validate1061(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMetalLevel = validate1084;
+function validate1084(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -12061,11 +13338,11 @@ function validate1061(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1061.errors = vErrors;
+  validate1084.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryObjectId = validate1062;
-function validate1062(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryObjectId = validate1085;
+function validate1085(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -12167,11 +13444,11 @@ function validate1062(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1062.errors = vErrors;
+  validate1085.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanType = validate1063;
-function validate1063(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanType = validate1086;
+function validate1086(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -12202,11 +13479,11 @@ function validate1063(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1063.errors = vErrors;
+  validate1086.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanYear = validate1064;
-function validate1064(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanYear = validate1087;
+function validate1087(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -12300,12 +13577,12 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1064.errors = vErrors;
+  validate1087.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQuerySort = validate1065;
-var schema1099 = { type: "string", enum: ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
-function validate1065(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQuerySort = validate1088;
+var schema1127 = { type: "string", enum: ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
+function validate1088(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -12318,7 +13595,7 @@ function validate1065(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "objectId" || data === "planType" || data === "-planType" || data === "creationDate" || data === "-creationDate" || data === "planName" || data === "-planName" || data === "deductible" || data === "-deductible" || data === "outOfPocketLimit" || data === "-outOfPocketLimit" || data === "serviceCopay" || data === "-serviceCopay" || data === "premium" || data === "yearWithoutCare" || data === "yearWithDiabetes" || data === "yearAtMost")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1099.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1127.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -12326,11 +13603,11 @@ function validate1065(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1065.errors = vErrors;
+  validate1088.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryState = validate1066;
-function validate1066(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryState = validate1089;
+function validate1089(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -12414,12 +13691,12 @@ function validate1066(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1066.errors = vErrors;
+  validate1089.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryVariant = validate1067;
-var schema1101 = { type: "string", enum: ["standard"] };
-function validate1067(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryVariant = validate1090;
+var schema1129 = { type: "string", enum: ["standard"] };
+function validate1090(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -12432,7 +13709,7 @@ function validate1067(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "standard")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1101.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1129.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -12440,11 +13717,11 @@ function validate1067(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1067.errors = vErrors;
+  validate1090.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryZipCode = validate1068;
-function validate1068(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryZipCode = validate1091;
+function validate1091(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -12484,11 +13761,11 @@ function validate1068(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1068.errors = vErrors;
+  validate1091.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryAge = validate1069;
-function validate1069(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryAge = validate1092;
+function validate1092(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -12520,12 +13797,12 @@ function validate1069(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1069.errors = vErrors;
+  validate1092.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryExchange = validate1070;
-var schema1104 = { type: "string", enum: ["on", "any"] };
-function validate1070(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryExchange = validate1093;
+var schema1132 = { type: "string", enum: ["on", "any"] };
+function validate1093(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -12538,7 +13815,7 @@ function validate1070(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "on" || data === "any")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1104.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1132.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -12546,12 +13823,12 @@ function validate1070(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1070.errors = vErrors;
+  validate1093.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryMarket = validate1071;
-var schema1105 = { type: "string", enum: ["individual", "small-group"] };
-function validate1071(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryMarket = validate1094;
+var schema1133 = { type: "string", enum: ["individual", "small-group"] };
+function validate1094(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -12564,7 +13841,7 @@ function validate1071(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "individual" || data === "small-group")) {
-    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1105.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/enum", keyword: "enum", params: { allowedValues: schema1133.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -12572,11 +13849,11 @@ function validate1071(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1071.errors = vErrors;
+  validate1094.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryQuarter = validate1072;
-function validate1072(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryQuarter = validate1095;
+function validate1095(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -12608,11 +13885,11 @@ function validate1072(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1072.errors = vErrors;
+  validate1095.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryWhatIfPercent = validate1073;
-function validate1073(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryWhatIfPercent = validate1096;
+function validate1096(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -12643,12 +13920,12 @@ function validate1073(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1073.errors = vErrors;
+  validate1096.errors = vErrors;
   return errors === 0;
 }
-var checkLocation = validate1074;
+var checkLocation = validate1097;
 var formats2 = /^(?:[a-z][a-z0-9+\-.]*:)?(?:\/?\/(?:(?:[a-z0-9\-._~!$&'()*+,;=:]|%[0-9a-f]{2})*@)?(?:\[(?:(?:(?:(?:[0-9a-f]{1,4}:){6}|::(?:[0-9a-f]{1,4}:){5}|(?:[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){4}|(?:(?:[0-9a-f]{1,4}:){0,1}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){3}|(?:(?:[0-9a-f]{1,4}:){0,2}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){2}|(?:(?:[0-9a-f]{1,4}:){0,3}[0-9a-f]{1,4})?::[0-9a-f]{1,4}:|(?:(?:[0-9a-f]{1,4}:){0,4}[0-9a-f]{1,4})?::)(?:[0-9a-f]{1,4}:[0-9a-f]{1,4}|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?))|(?:(?:[0-9a-f]{1,4}:){0,5}[0-9a-f]{1,4})?::[0-9a-f]{1,4}|(?:(?:[0-9a-f]{1,4}:){0,6}[0-9a-f]{1,4})?::)|[Vv][0-9a-f]+\.[a-z0-9\-._~!$&'()*+,;=:]+)\]|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?)|(?:[a-z0-9\-._~!$&'"()*+,;=]|%[0-9a-f]{2})*)(?::\d*)?(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*|\/(?:(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?|(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?(?:\?(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?(?:#(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?$/i;
-function validate1074(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1097(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -12670,12 +13947,12 @@ function validate1074(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1074.errors = vErrors;
+  validate1097.errors = vErrors;
   return errors === 0;
 }
-var checkMarketDeclaration = validate1125;
+var checkMarketDeclaration = validate1154;
 var schema258 = { type: "object", additionalProperties: false, properties: { benchmarkPlans: { type: "array", maxItems: 5000, if: { minItems: 5001 }, else: { items: { type: "object", additionalProperties: false, required: ["kind", "objectIds"], properties: { kind: { type: "string", enum: ["silver", "dental"] }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } }, objectIds: { type: "array", minItems: 1, maxItems: 5000, if: { minItems: 5001 }, else: { items: { $ref: "#/$defs/ObjectId" } } } } } } }, zipCodes: { type: "array", maxItems: 5000, if: { minItems: 5001 }, else: { items: { type: "object", additionalProperties: false, required: ["zipCode", "counties"], properties: { zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } } } } } }, crosswalk: { type: "array", maxItems: 20000, if: { minItems: 20001 }, else: { items: { type: "object", additionalProperties: false, required: ["from"], properties: { from: { type: "string", minLength: 1, maxLength: 64 }, to: { type: "string", minLength: 1, maxLength: 64 }, ageOffTo: { type: "string", minLength: 1, maxLength: 64 }, reason: { type: "integer", minimum: 0, maximum: 99 }, counties: { type: "array", minItems: 1, maxItems: 400, if: { minItems: 401 }, else: { items: { $ref: "#/$defs/County" } } }, zipCodes: { type: "array", minItems: 1, maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" } } } } } } } } };
-function validate1126(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1155(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13743,24 +15020,24 @@ function validate1126(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1126.errors = vErrors;
+  validate1155.errors = vErrors;
   return errors === 0;
 }
-function validate1125(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1154(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1126(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1126.errors : append(vErrors, validate1126.errors);
+  if (!validate1155(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1155.errors : append(vErrors, validate1155.errors);
     errors = vErrors.length;
   }
-  validate1125.errors = vErrors;
+  validate1154.errors = vErrors;
   return errors === 0;
 }
-var checkMarketPositions = validate1128;
-var schema264 = { type: "object", additionalProperties: false, required: ["state", "planYear", "market", "age", "ratingAreas", "assumptions", "items"], properties: { state: { type: "string" }, planYear: { type: "integer", format: "int32" }, market: { type: "string", enum: ["individual", "small-group"] }, quarter: { type: "integer", format: "int32" }, age: { type: "integer", format: "int32" }, ratingAreas: { type: "array", items: { type: "object", additionalProperties: false, required: ["ratingArea", "counties", "benchmarks"], properties: { ratingArea: { type: "integer", format: "int32" }, counties: { type: "array", items: { $ref: "#/$defs/County" } }, benchmarks: { type: "array", items: { type: "object", additionalProperties: false, required: ["counties"], properties: { counties: { type: "array", items: { $ref: "#/$defs/County" } }, premium: { $ref: "#/$defs/Dollars" }, reason: { $ref: "#/$defs/NoBenchmarkReason" }, objectId: { type: "string" } } } } } } }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, items: { type: "array", items: { type: "object", additionalProperties: false, required: ["objectId", "positions"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, variant: { type: "string" }, positions: { type: "array", items: { $ref: "#/$defs/AreaPosition" } } } } } } };
-var schema268 = { type: "string", enum: ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] };
-var schema271 = { type: "object", additionalProperties: false, required: ["ratingArea", "countyCount", "isWholeArea"], properties: { ratingArea: { type: "integer", format: "int32" }, countyCount: { type: "integer", format: "int32" }, isWholeArea: { type: "boolean" }, premium: { $ref: "#/$defs/Dollars" }, noPremium: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] }, rank: { type: "integer", format: "int32" }, rankedCount: { type: "integer", format: "int32" }, unpricedCount: { type: "integer", format: "int32" }, aboveLowest: { $ref: "#/$defs/Dollars" }, aboveBenchmark: { type: "object", additionalProperties: false, required: ["min", "max"], properties: { min: { type: "number" }, max: { type: "number" } } }, noBenchmark: { $ref: "#/$defs/NoBenchmarkReason" }, previous: { type: "array", items: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, change: { type: "number" }, changePercent: { type: "number" } } } } } };
-function validate138(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMarketPositions = validate1157;
+var schema278 = { type: "object", additionalProperties: false, required: ["state", "planYear", "market", "age", "ratingAreas", "assumptions", "items"], properties: { state: { type: "string" }, planYear: { type: "integer", format: "int32" }, market: { type: "string", enum: ["individual", "small-group"] }, quarter: { type: "integer", format: "int32" }, age: { type: "integer", format: "int32" }, ratingAreas: { type: "array", items: { type: "object", additionalProperties: false, required: ["ratingArea", "counties", "benchmarks"], properties: { ratingArea: { type: "integer", format: "int32" }, counties: { type: "array", items: { $ref: "#/$defs/County" } }, benchmarks: { type: "array", items: { type: "object", additionalProperties: false, required: ["counties"], properties: { counties: { type: "array", items: { $ref: "#/$defs/County" } }, premium: { $ref: "#/$defs/Dollars" }, reason: { $ref: "#/$defs/NoBenchmarkReason" }, objectId: { type: "string" } } } } } } }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, items: { type: "array", items: { type: "object", additionalProperties: false, required: ["objectId", "positions"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, variant: { type: "string" }, positions: { type: "array", items: { $ref: "#/$defs/AreaPosition" } } } } } } };
+var schema282 = { type: "string", enum: ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] };
+var schema285 = { type: "object", additionalProperties: false, required: ["ratingArea", "countyCount", "isWholeArea"], properties: { ratingArea: { type: "integer", format: "int32" }, countyCount: { type: "integer", format: "int32" }, isWholeArea: { type: "boolean" }, premium: { $ref: "#/$defs/Dollars" }, noPremium: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] }, rank: { type: "integer", format: "int32" }, rankedCount: { type: "integer", format: "int32" }, unpricedCount: { type: "integer", format: "int32" }, aboveLowest: { $ref: "#/$defs/Dollars" }, aboveBenchmark: { type: "object", additionalProperties: false, required: ["min", "max"], properties: { min: { type: "number" }, max: { type: "number" } } }, noBenchmark: { $ref: "#/$defs/NoBenchmarkReason" }, previous: { type: "array", items: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, change: { type: "number" }, changePercent: { type: "number" } } } } } };
+function validate145(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13792,7 +15069,7 @@ function validate138(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema271.properties, key0)) {
+      if (!func3.call(schema285.properties, key0)) {
         const err3 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["ratingArea", "countyCount", "isWholeArea", "premium", "noPremium", "rank", "rankedCount", "unpricedCount", "aboveLowest", "aboveBenchmark", "noBenchmark", "previous"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err3];
@@ -13893,7 +15170,7 @@ function validate138(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data4 === "needs-zip-code" || data4 === "unknown-rate" || data4 === "no-family-tier" || data4 === "missing-variant")) {
-        const err12 = { instancePath: instancePath + "/noPremium", schemaPath: "#/properties/noPremium/enum", keyword: "enum", params: { allowedValues: schema271.properties.noPremium.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/noPremium", schemaPath: "#/properties/noPremium/enum", keyword: "enum", params: { allowedValues: schema285.properties.noPremium.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -14071,7 +15348,7 @@ function validate138(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data12 === "undeclared-market" || data12 === "missing-plan" || data12 === "no-silver-plan" || data12 === "no-dental-plan" || data12 === "needs-zip-code" || data12 === "unknown-rate" || data12 === "unknown-ehb-share" || data12 === "unknown-child-dental")) {
-        const err28 = { instancePath: instancePath + "/noBenchmark", schemaPath: "#/$defs/NoBenchmarkReason/enum", keyword: "enum", params: { allowedValues: schema268.enum }, message: "must be equal to one of the allowed values" };
+        const err28 = { instancePath: instancePath + "/noBenchmark", schemaPath: "#/$defs/NoBenchmarkReason/enum", keyword: "enum", params: { allowedValues: schema282.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err28];
         } else {
@@ -14193,10 +15470,10 @@ function validate138(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate138.errors = vErrors;
+  validate145.errors = vErrors;
   return errors === 0;
 }
-function validate1129(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1158(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -14320,7 +15597,7 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data2 === "individual" || data2 === "small-group")) {
-        const err12 = { instancePath: instancePath + "/market", schemaPath: "#/properties/market/enum", keyword: "enum", params: { allowedValues: schema264.properties.market.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/market", schemaPath: "#/properties/market/enum", keyword: "enum", params: { allowedValues: schema278.properties.market.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -14612,7 +15889,7 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
                         errors++;
                       }
                       if (!(data15 === "undeclared-market" || data15 === "missing-plan" || data15 === "no-silver-plan" || data15 === "no-dental-plan" || data15 === "needs-zip-code" || data15 === "unknown-rate" || data15 === "unknown-ehb-share" || data15 === "unknown-child-dental")) {
-                        const err38 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/reason", schemaPath: "#/$defs/NoBenchmarkReason/enum", keyword: "enum", params: { allowedValues: schema268.enum }, message: "must be equal to one of the allowed values" };
+                        const err38 = { instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/reason", schemaPath: "#/$defs/NoBenchmarkReason/enum", keyword: "enum", params: { allowedValues: schema282.enum }, message: "must be equal to one of the allowed values" };
                         if (vErrors === null) {
                           vErrors = [err38];
                         } else {
@@ -14677,8 +15954,8 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data17)) {
         const len4 = data17.length;
         for (let i4 = 0;i4 < len4; i4++) {
-          if (!validate136(data17[i4], { instancePath: instancePath + "/assumptions/" + i4, parentData: data17, parentDataProperty: i4, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate136.errors : append(vErrors, validate136.errors);
+          if (!validate143(data17[i4], { instancePath: instancePath + "/assumptions/" + i4, parentData: data17, parentDataProperty: i4, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate143.errors : append(vErrors, validate143.errors);
             errors = vErrors.length;
           }
         }
@@ -14799,8 +16076,8 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
               if (Array.isArray(data27)) {
                 const len6 = data27.length;
                 for (let i6 = 0;i6 < len6; i6++) {
-                  if (!validate138(data27[i6], { instancePath: instancePath + "/items/" + i5 + "/positions/" + i6, parentData: data27, parentDataProperty: i6, rootData, dynamicAnchors })) {
-                    vErrors = vErrors === null ? validate138.errors : append(vErrors, validate138.errors);
+                  if (!validate145(data27[i6], { instancePath: instancePath + "/items/" + i5 + "/positions/" + i6, parentData: data27, parentDataProperty: i6, rootData, dynamicAnchors })) {
+                    vErrors = vErrors === null ? validate145.errors : append(vErrors, validate145.errors);
                     errors = vErrors.length;
                   }
                 }
@@ -14843,22 +16120,22 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1129.errors = vErrors;
+  validate1158.errors = vErrors;
   return errors === 0;
 }
-function validate1128(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1157(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1129(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1129.errors : append(vErrors, validate1129.errors);
+  if (!validate1158(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1158.errors : append(vErrors, validate1158.errors);
     errors = vErrors.length;
   }
-  validate1128.errors = vErrors;
+  validate1157.errors = vErrors;
   return errors === 0;
 }
-var checkMergePatch = validate1133;
+var checkMergePatch = validate1162;
 var schema207 = { type: "object", additionalProperties: true, properties: { planType: { type: ["string", "null"] }, creationDate: { type: ["string", "null"] }, planName: { type: ["string", "null"] }, issuer: { type: ["string", "null"] }, planYear: { type: ["integer", "null"] }, validFrom: { type: ["string", "null"] }, validTo: { type: ["string", "null"] }, state: { type: ["string", "null"] }, market: { type: ["string", "null"] }, metalLevel: { type: ["string", "null"] }, documents: { type: ["object", "null"], additionalProperties: { type: ["string", "null"] } }, attributes: { type: ["object", "null"], additionalProperties: { type: ["string", "null"] } }, premiums: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } }, ehbShare: { type: ["number", "null"] }, offeredTo: { type: ["string", "null"] }, birthCost: { type: ["number", "null"] }, diabetesCost: { type: ["number", "null"] }, fractureCost: { type: ["number", "null"] }, planCostShares: { type: ["object", "null"], additionalProperties: true }, linkedPlanServices: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } }, benefits: { type: ["array", "null"], maxItems: 1000, if: { minItems: 1001 }, else: { items: { type: "object", additionalProperties: true } } } } };
-function validate1133(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1162(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15340,11 +16617,11 @@ function validate1133(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1133.errors = vErrors;
+  validate1162.errors = vErrors;
   return errors === 0;
 }
-var checkMetrics = validate1134;
-function validate1134(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMetrics = validate1163;
+function validate1163(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -15356,11 +16633,11 @@ function validate1134(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1134.errors = vErrors;
+  validate1163.errors = vErrors;
   return errors === 0;
 }
-var checkMonthlyPrice = validate1135;
-function validate1135(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMonthlyPrice = validate1164;
+function validate1164(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -15391,11 +16668,11 @@ function validate1135(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1135.errors = vErrors;
+  validate1164.errors = vErrors;
   return errors === 0;
 }
-var checkNextLink = validate1075;
-function validate1075(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkNextLink = validate1098;
+function validate1098(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -15407,11 +16684,11 @@ function validate1075(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1075.errors = vErrors;
+  validate1098.errors = vErrors;
   return errors === 0;
 }
-var checkObjectId = validate1136;
-function validate1136(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkObjectId = validate1165;
+function validate1165(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -15451,11 +16728,11 @@ function validate1136(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1136.errors = vErrors;
+  validate1165.errors = vErrors;
   return errors === 0;
 }
-var checkOrg = validate1137;
-function validate1137(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkOrg = validate1166;
+function validate1166(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -15495,14 +16772,14 @@ function validate1137(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1137.errors = vErrors;
+  validate1166.errors = vErrors;
   return errors === 0;
 }
-var checkPipeline = validate1138;
-var schema571 = { type: "object", additionalProperties: false, required: ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], properties: { observedAt: { type: "string", format: "date-time" }, store: { type: "object", additionalProperties: false, properties: { id: { type: "string" }, refusal: { type: "string" } } }, generation: { type: "string" }, search: { $ref: "#/$defs/Backlog" }, history: { $ref: "#/$defs/Backlog" }, stream: { type: "object", additionalProperties: false, required: ["entries", "bytes", "limitBytes"], properties: { entries: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, oldestAt: { type: "string", format: "date-time" }, newestAt: { type: "string", format: "date-time" } } }, memory: { type: "object", additionalProperties: false, required: ["usedBytes", "warnings"], properties: { usedBytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, warnings: { type: "array", items: { type: "string" } } } }, durability: { type: "object", additionalProperties: false, required: ["evictionPolicy", "appendOnly", "warnings"], properties: { evictionPolicy: { type: "string" }, appendOnly: { type: "boolean" }, fsync: { type: "string" }, replicas: { type: "object", additionalProperties: false, required: ["required", "known"], properties: { required: { type: "integer", minimum: 0 }, known: { type: "integer", minimum: 0 } } }, warnings: { type: "array", items: { type: "string" } } } }, clock: { type: "object", additionalProperties: false, required: ["offsetSeconds", "warnings"], properties: { offsetSeconds: { type: "number" }, warnings: { type: "array", items: { type: "string" } } } }, settings: { type: "object", additionalProperties: false, required: ["warnings"], properties: { warnings: { type: "array", items: { type: "string" } } } }, rebuild: { type: "object", additionalProperties: false, required: ["rebuildId", "state", "plans", "rejected"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejected: { type: "integer", minimum: 0 } } }, relay: { type: "object", additionalProperties: false, properties: { waiting: { type: "integer", minimum: 0 }, oldestAt: { type: "string", format: "date-time" }, oldestAgeSeconds: { type: "number", minimum: 0 } } }, broker: { type: "object", additionalProperties: false, required: ["observedAt", "queues", "deadLetters"], properties: { observedAt: { type: "string", format: "date-time" }, queues: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "messages"], properties: { name: { type: "string" }, messages: { type: "integer", minimum: 0 } } } }, deadLetters: { type: "integer", minimum: 0 } } }, deadLetters: { type: "object", additionalProperties: false, required: ["stored", "bytes", "redriving"], properties: { stored: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, redriving: { type: "integer", minimum: 0 } } }, pauses: { type: "array", items: { type: "object", additionalProperties: false, required: ["process", "part", "reason", "since", "seenAt"], properties: { process: { type: "string" }, part: { type: "string" }, reason: { type: "string" }, since: { type: "string", format: "date-time" }, seenAt: { type: "string", format: "date-time" } } } }, historyLost: { type: "object", additionalProperties: false, required: ["foundAt", "before"], properties: { foundAt: { type: "string", format: "date-time" }, before: { type: "string", format: "date-time" } } }, drift: { type: "object", additionalProperties: false, required: ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], properties: { observedAt: { type: "string", format: "date-time" }, buckets: { type: "integer", minimum: 0 }, plans: { type: "integer", minimum: 0 }, documents: { type: "integer", minimum: 0 }, behind: { type: "integer", minimum: 0 }, repairs: { type: "integer", minimum: 0 } } } } };
-var schema575 = { type: "string", enum: ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
-var pattern156 = new RegExp("^[0-9]{1,16}$", "u");
-function validate1139(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPipeline = validate1167;
+var schema599 = { type: "object", additionalProperties: false, required: ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], properties: { observedAt: { type: "string", format: "date-time" }, store: { type: "object", additionalProperties: false, properties: { id: { type: "string" }, refusal: { type: "string" } } }, generation: { type: "string" }, search: { $ref: "#/$defs/Backlog" }, history: { $ref: "#/$defs/Backlog" }, stream: { type: "object", additionalProperties: false, required: ["entries", "bytes", "limitBytes"], properties: { entries: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, oldestAt: { type: "string", format: "date-time" }, newestAt: { type: "string", format: "date-time" } } }, memory: { type: "object", additionalProperties: false, required: ["usedBytes", "warnings"], properties: { usedBytes: { type: "integer", minimum: 0 }, limitBytes: { type: "integer", minimum: 1 }, warnings: { type: "array", items: { type: "string" } } } }, durability: { type: "object", additionalProperties: false, required: ["evictionPolicy", "appendOnly", "warnings"], properties: { evictionPolicy: { type: "string" }, appendOnly: { type: "boolean" }, fsync: { type: "string" }, replicas: { type: "object", additionalProperties: false, required: ["required", "known"], properties: { required: { type: "integer", minimum: 0 }, known: { type: "integer", minimum: 0 } } }, warnings: { type: "array", items: { type: "string" } } } }, clock: { type: "object", additionalProperties: false, required: ["offsetSeconds", "warnings"], properties: { offsetSeconds: { type: "number" }, warnings: { type: "array", items: { type: "string" } } } }, settings: { type: "object", additionalProperties: false, required: ["warnings"], properties: { warnings: { type: "array", items: { type: "string" } } } }, rebuild: { type: "object", additionalProperties: false, required: ["rebuildId", "state", "plans", "rejected"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejected: { type: "integer", minimum: 0 } } }, relay: { type: "object", additionalProperties: false, properties: { waiting: { type: "integer", minimum: 0 }, oldestAt: { type: "string", format: "date-time" }, oldestAgeSeconds: { type: "number", minimum: 0 } } }, broker: { type: "object", additionalProperties: false, required: ["observedAt", "queues", "deadLetters"], properties: { observedAt: { type: "string", format: "date-time" }, queues: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "messages"], properties: { name: { type: "string" }, messages: { type: "integer", minimum: 0 } } } }, deadLetters: { type: "integer", minimum: 0 } } }, deadLetters: { type: "object", additionalProperties: false, required: ["stored", "bytes", "redriving"], properties: { stored: { type: "integer", minimum: 0 }, bytes: { type: "integer", minimum: 0 }, redriving: { type: "integer", minimum: 0 } } }, pauses: { type: "array", items: { type: "object", additionalProperties: false, required: ["process", "part", "reason", "since", "seenAt"], properties: { process: { type: "string" }, part: { type: "string" }, reason: { type: "string" }, since: { type: "string", format: "date-time" }, seenAt: { type: "string", format: "date-time" } } } }, historyLost: { type: "object", additionalProperties: false, required: ["foundAt", "before"], properties: { foundAt: { type: "string", format: "date-time" }, before: { type: "string", format: "date-time" } } }, drift: { type: "object", additionalProperties: false, required: ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], properties: { observedAt: { type: "string", format: "date-time" }, buckets: { type: "integer", minimum: 0 }, plans: { type: "integer", minimum: 0 }, documents: { type: "integer", minimum: 0 }, behind: { type: "integer", minimum: 0 }, repairs: { type: "integer", minimum: 0 } } } } };
+var schema603 = { type: "string", enum: ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
+var pattern168 = new RegExp("^[0-9]{1,16}$", "u");
+function validate1168(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15615,7 +16892,7 @@ function validate1139(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema571.properties, key0)) {
+      if (!func3.call(schema599.properties, key0)) {
         const err12 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["observedAt", "store", "generation", "search", "history", "stream", "memory", "durability", "clock", "settings", "rebuild", "relay", "broker", "deadLetters", "pauses", "historyLost", "drift"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err12];
@@ -16632,7 +17909,7 @@ function validate1139(data, { instancePath = "", parentData, parentDataProperty,
         if (data42.rebuildId !== undefined && func3.call(data42, "rebuildId")) {
           let data43 = data42.rebuildId;
           if (typeof data43 === "string") {
-            if (!pattern156.test(data43)) {
+            if (!pattern168.test(data43)) {
               const err104 = { instancePath: instancePath + "/rebuild/rebuildId", schemaPath: "#/$defs/RebuildId/pattern", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' };
               if (vErrors === null) {
                 vErrors = [err104];
@@ -16663,7 +17940,7 @@ function validate1139(data, { instancePath = "", parentData, parentDataProperty,
             errors++;
           }
           if (!(data44 === "wanted" || data44 === "filling" || data44 === "auditing" || data44 === "swapping" || data44 === "abandoning" || data44 === "ended")) {
-            const err107 = { instancePath: instancePath + "/rebuild/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema575.enum }, message: "must be equal to one of the allowed values" };
+            const err107 = { instancePath: instancePath + "/rebuild/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema603.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err107];
             } else {
@@ -17660,21 +18937,21 @@ function validate1139(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1139.errors = vErrors;
+  validate1168.errors = vErrors;
   return errors === 0;
 }
-function validate1138(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1167(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1139(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1139.errors : append(vErrors, validate1139.errors);
+  if (!validate1168(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1168.errors : append(vErrors, validate1168.errors);
     errors = vErrors.length;
   }
-  validate1138.errors = vErrors;
+  validate1167.errors = vErrors;
   return errors === 0;
 }
-var checkPlaces = validate1141;
-function validate238(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlaces = validate1170;
+function validate261(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17903,10 +19180,10 @@ function validate238(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate238.errors = vErrors;
+  validate261.errors = vErrors;
   return errors === 0;
 }
-function validate1142(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1171(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17960,8 +19237,8 @@ function validate1142(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate238(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate238.errors : append(vErrors, validate238.errors);
+            if (!validate261(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate261.errors : append(vErrors, validate261.errors);
               errors = vErrors.length;
             }
           }
@@ -18007,21 +19284,21 @@ function validate1142(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1142.errors = vErrors;
+  validate1171.errors = vErrors;
   return errors === 0;
 }
-function validate1141(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1170(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1142(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1142.errors : append(vErrors, validate1142.errors);
+  if (!validate1171(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1171.errors : append(vErrors, validate1171.errors);
     errors = vErrors.length;
   }
-  validate1141.errors = vErrors;
+  validate1170.errors = vErrors;
   return errors === 0;
 }
-var checkPlan = validate1145;
-function validate1146(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlan = validate1174;
+function validate1175(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19171,21 +20448,21 @@ function validate1146(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1146.errors = vErrors;
+  validate1175.errors = vErrors;
   return errors === 0;
 }
-function validate1145(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1174(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1146(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1146.errors : append(vErrors, validate1146.errors);
+  if (!validate1175(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1175.errors : append(vErrors, validate1175.errors);
     errors = vErrors.length;
   }
-  validate1145.errors = vErrors;
+  validate1174.errors = vErrors;
   return errors === 0;
 }
-var checkPlanMerge = validate1152;
-function validate1152(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanMerge = validate1181;
+function validate1181(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {} else {
@@ -19197,11 +20474,11 @@ function validate1152(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1152.errors = vErrors;
+  validate1181.errors = vErrors;
   return errors === 0;
 }
-var checkPlanObject = validate1153;
-function validate1154(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanObject = validate1182;
+function validate1183(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -19279,22 +20556,22 @@ function validate1154(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
   }
-  validate1154.errors = vErrors;
+  validate1183.errors = vErrors;
   return errors === 0;
 }
-function validate1153(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1182(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1154(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1154.errors : append(vErrors, validate1154.errors);
+  if (!validate1183(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1183.errors : append(vErrors, validate1183.errors);
     errors = vErrors.length;
   }
-  validate1153.errors = vErrors;
+  validate1182.errors = vErrors;
   return errors === 0;
 }
-var checkPlanPage = validate1161;
-var schema478 = { type: "object", additionalProperties: false, required: ["objectId", "_org", "planType", "creationDate", "revision", "etag"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, planType: { type: "string" }, creationDate: { $ref: "#/$defs/CalendarDate" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, planName: { type: "string" }, issuer: { type: "string" }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, state: { type: "string" }, metalLevel: { type: "string" }, deductible: { $ref: "#/$defs/Amount" }, outOfPocketLimit: { $ref: "#/$defs/Amount" }, serviceCopay: { $ref: "#/$defs/Amount" }, coinsurance: { $ref: "#/$defs/Coinsurance" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, premium: { $ref: "#/$defs/Amount" }, yearWithoutCare: { $ref: "#/$defs/Amount" }, yearWithDiabetes: { $ref: "#/$defs/Amount" }, yearAtMost: { $ref: "#/$defs/Amount" }, plan: { $ref: "#/$defs/Plan" }, highlights: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "string" } } } } };
-function validate230(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanPage = validate1190;
+var schema506 = { type: "object", additionalProperties: false, required: ["objectId", "_org", "planType", "creationDate", "revision", "etag"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, planType: { type: "string" }, creationDate: { $ref: "#/$defs/CalendarDate" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, planName: { type: "string" }, issuer: { type: "string" }, planYear: { type: "integer", minimum: 1900, maximum: 2999 }, state: { type: "string" }, metalLevel: { type: "string" }, deductible: { $ref: "#/$defs/Amount" }, outOfPocketLimit: { $ref: "#/$defs/Amount" }, serviceCopay: { $ref: "#/$defs/Amount" }, coinsurance: { $ref: "#/$defs/Coinsurance" }, deductibleApplies: { $ref: "#/$defs/DeductibleApplies" }, premium: { $ref: "#/$defs/Amount" }, yearWithoutCare: { $ref: "#/$defs/Amount" }, yearWithDiabetes: { $ref: "#/$defs/Amount" }, yearAtMost: { $ref: "#/$defs/Amount" }, plan: { $ref: "#/$defs/Plan" }, highlights: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "string" } } } } };
+function validate253(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19353,7 +20630,7 @@ function validate230(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema478.properties, key0)) {
+      if (!func3.call(schema506.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "_org", "planType", "creationDate", "revision", "etag", "planName", "issuer", "planYear", "state", "metalLevel", "deductible", "outOfPocketLimit", "serviceCopay", "coinsurance", "deductibleApplies", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost", "plan", "highlights"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -19990,10 +21267,10 @@ function validate230(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate230.errors = vErrors;
+  validate253.errors = vErrors;
   return errors === 0;
 }
-function validate1162(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1191(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20047,8 +21324,8 @@ function validate1162(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate230(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate230.errors : append(vErrors, validate230.errors);
+            if (!validate253(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate253.errors : append(vErrors, validate253.errors);
               errors = vErrors.length;
             }
           }
@@ -21064,21 +22341,21 @@ function validate1162(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1162.errors = vErrors;
+  validate1191.errors = vErrors;
   return errors === 0;
 }
-function validate1161(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1190(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1162(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1162.errors : append(vErrors, validate1162.errors);
+  if (!validate1191(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1191.errors : append(vErrors, validate1191.errors);
     errors = vErrors.length;
   }
-  validate1161.errors = vErrors;
+  validate1190.errors = vErrors;
   return errors === 0;
 }
-var checkPosition = validate1165;
-function validate1165(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPosition = validate1194;
+function validate1194(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -21100,11 +22377,11 @@ function validate1165(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1165.errors = vErrors;
+  validate1194.errors = vErrors;
   return errors === 0;
 }
-var checkPrefer = validate1076;
-function validate1076(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPrefer = validate1099;
+function validate1099(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -21126,10 +22403,10 @@ function validate1076(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1076.errors = vErrors;
+  validate1099.errors = vErrors;
   return errors === 0;
 }
-var checkProblem = validate1166;
+var checkProblem = validate1195;
 var formats0 = require_formats().fullFormats.uri;
 function validate97(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -21238,7 +22515,7 @@ function validate97(data, { instancePath = "", parentData, parentDataProperty, r
   validate97.errors = vErrors;
   return errors === 0;
 }
-function validate1167(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1196(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21552,24 +22829,24 @@ function validate1167(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1167.errors = vErrors;
+  validate1196.errors = vErrors;
   return errors === 0;
 }
-function validate1166(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1195(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1167(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1167.errors : append(vErrors, validate1167.errors);
+  if (!validate1196(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1196.errors : append(vErrors, validate1196.errors);
     errors = vErrors.length;
   }
-  validate1166.errors = vErrors;
+  validate1195.errors = vErrors;
   return errors === 0;
 }
-var checkQuote = validate1170;
-var schema334 = { type: "object", additionalProperties: false, required: ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], properties: { planYear: { type: "integer", format: "int32" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, state: { type: "string" }, needsZipCode: { type: "boolean" }, subsidy: { $ref: "#/$defs/Subsidy" }, people: { type: "array", items: { type: "object", additionalProperties: false, required: ["program", "isQuoted"], properties: { program: { $ref: "#/$defs/Program" }, isQuoted: { type: "boolean" } } } }, familyTier: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/QuoteItem" } }, total: { type: "integer", format: "int32" }, picks: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "object", additionalProperties: false, required: ["lowest", "item"], properties: { lowest: { type: "array", items: { type: "string", enum: ["yearlyCost", "netPremium", "worstCase"] } }, item: { $ref: "#/$defs/QuoteItem" } } } } }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, leftOutTotal: { type: "integer", format: "int32" }, facets: { type: "object", additionalProperties: false, required: ["metalLevel", "planType", "issuer", "features"], properties: { metalLevel: { $ref: "#/$defs/FacetValues" }, planType: { $ref: "#/$defs/FacetValues" }, issuer: { $ref: "#/$defs/FacetValues" }, features: { $ref: "#/$defs/FacetValues" } } }, careYears: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "label", "care"], properties: { name: { type: "string" }, label: { type: "string" }, care: { type: "array", items: { $ref: "#/$defs/Care" } } } } }, defaultPrices: { type: "array", items: { type: "object", additionalProperties: false, required: ["service", "name", "price"], properties: { service: { type: "string" }, name: { type: "string" }, price: { $ref: "#/$defs/Dollars" } } } }, renewal: { $ref: "#/$defs/Renewal" }, previousPlans: { type: "array", items: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" } } } }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
-var schema290 = { type: "string", enum: ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
-var schema336 = { type: "object", additionalProperties: false, required: ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], properties: { status: { type: "string", enum: ["estimated", "income-too-low", "income-too-high", "other-program", "unknown-year", "unknown-state", "no-benchmark", "not-eligible"] }, reason: { $ref: "#/$defs/NoBenchmarkReason" }, detail: { type: "string" }, credit: { $ref: "#/$defs/Dollars" }, benchmark: { $ref: "#/$defs/Dollars" }, benchmarkPlan: { type: "string" }, silverPlanCount: { type: "integer", format: "int32" }, issuerCount: { type: "integer", format: "int32" }, povertyLine: { $ref: "#/$defs/Dollars" }, povertyPercent: { type: "integer", format: "int32" }, incomeLimit: { $ref: "#/$defs/Dollars" }, applicablePercentage: { type: "number" }, yearlyContribution: { $ref: "#/$defs/Dollars" }, monthlyContribution: { $ref: "#/$defs/Dollars" }, silverVariant: { type: "string" }, silverVariantLabel: { type: "string" }, steps: { type: "array", items: { type: "object", additionalProperties: false, required: ["code", "text", "source"], properties: { code: { type: "string" }, text: { type: "string" }, values: { $ref: "#/$defs/TextValues" }, source: { type: "string" } } } } } };
-function validate174(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkQuote = validate1199;
+var schema356 = { type: "object", additionalProperties: false, required: ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], properties: { planYear: { type: "integer", format: "int32" }, county: { $ref: "#/$defs/County" }, countyName: { type: "string" }, state: { type: "string" }, needsZipCode: { type: "boolean" }, subsidy: { $ref: "#/$defs/Subsidy" }, people: { type: "array", items: { type: "object", additionalProperties: false, required: ["program", "isQuoted"], properties: { program: { $ref: "#/$defs/Program" }, isQuoted: { type: "boolean" } } } }, familyTier: { type: "string" }, items: { type: "array", items: { $ref: "#/$defs/QuoteItem" } }, total: { type: "integer", format: "int32" }, picks: { type: "array", maxItems: 3, if: { minItems: 4 }, else: { items: { type: "object", additionalProperties: false, required: ["lowest", "item"], properties: { lowest: { type: "array", items: { type: "string", enum: ["yearlyCost", "netPremium", "worstCase"] } }, item: { $ref: "#/$defs/QuoteItem" } } } } }, leftOut: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "reason"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, reason: { type: "string", enum: ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, leftOutTotal: { type: "integer", format: "int32" }, facets: { type: "object", additionalProperties: false, required: ["metalLevel", "planType", "issuer", "features"], properties: { metalLevel: { $ref: "#/$defs/FacetValues" }, planType: { $ref: "#/$defs/FacetValues" }, issuer: { $ref: "#/$defs/FacetValues" }, features: { $ref: "#/$defs/FacetValues" } } }, careYears: { type: "array", items: { type: "object", additionalProperties: false, required: ["name", "label", "care"], properties: { name: { type: "string" }, label: { type: "string" }, care: { type: "array", items: { $ref: "#/$defs/Care" } } } } }, defaultPrices: { type: "array", items: { type: "object", additionalProperties: false, required: ["service", "name", "price"], properties: { service: { type: "string" }, name: { type: "string" }, price: { $ref: "#/$defs/Dollars" } } } }, renewal: { $ref: "#/$defs/Renewal" }, previousPlans: { type: "array", items: { type: "object", additionalProperties: false, required: ["objectId"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" } } } }, assumptions: { type: "array", items: { $ref: "#/$defs/Note" } }, disclaimer: { type: "string" } } };
+var schema304 = { type: "string", enum: ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
+var schema358 = { type: "object", additionalProperties: false, required: ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], properties: { status: { type: "string", enum: ["estimated", "income-too-low", "income-too-high", "other-program", "unknown-year", "unknown-state", "no-benchmark", "not-eligible"] }, reason: { $ref: "#/$defs/NoBenchmarkReason" }, detail: { type: "string" }, credit: { $ref: "#/$defs/Dollars" }, benchmark: { $ref: "#/$defs/Dollars" }, benchmarkPlan: { type: "string" }, silverPlanCount: { type: "integer", format: "int32" }, issuerCount: { type: "integer", format: "int32" }, povertyLine: { $ref: "#/$defs/Dollars" }, povertyPercent: { type: "integer", format: "int32" }, incomeLimit: { $ref: "#/$defs/Dollars" }, applicablePercentage: { type: "number" }, yearlyContribution: { $ref: "#/$defs/Dollars" }, monthlyContribution: { $ref: "#/$defs/Dollars" }, silverVariant: { type: "string" }, silverVariantLabel: { type: "string" }, steps: { type: "array", items: { type: "object", additionalProperties: false, required: ["code", "text", "source"], properties: { code: { type: "string" }, text: { type: "string" }, values: { $ref: "#/$defs/TextValues" }, source: { type: "string" } } } } } };
+function validate190(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21619,7 +22896,7 @@ function validate174(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema336.properties, key0)) {
+      if (!func3.call(schema358.properties, key0)) {
         const err5 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["status", "reason", "detail", "credit", "benchmark", "benchmarkPlan", "silverPlanCount", "issuerCount", "povertyLine", "povertyPercent", "incomeLimit", "applicablePercentage", "yearlyContribution", "monthlyContribution", "silverVariant", "silverVariantLabel", "steps"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err5];
@@ -21641,7 +22918,7 @@ function validate174(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "estimated" || data0 === "income-too-low" || data0 === "income-too-high" || data0 === "other-program" || data0 === "unknown-year" || data0 === "unknown-state" || data0 === "no-benchmark" || data0 === "not-eligible")) {
-        const err7 = { instancePath: instancePath + "/status", schemaPath: "#/properties/status/enum", keyword: "enum", params: { allowedValues: schema336.properties.status.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/status", schemaPath: "#/properties/status/enum", keyword: "enum", params: { allowedValues: schema358.properties.status.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -21662,7 +22939,7 @@ function validate174(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "undeclared-market" || data1 === "missing-plan" || data1 === "no-silver-plan" || data1 === "no-dental-plan" || data1 === "needs-zip-code" || data1 === "unknown-rate" || data1 === "unknown-ehb-share" || data1 === "unknown-child-dental")) {
-        const err9 = { instancePath: instancePath + "/reason", schemaPath: "#/$defs/NoBenchmarkReason/enum", keyword: "enum", params: { allowedValues: schema268.enum }, message: "must be equal to one of the allowed values" };
+        const err9 = { instancePath: instancePath + "/reason", schemaPath: "#/$defs/NoBenchmarkReason/enum", keyword: "enum", params: { allowedValues: schema282.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err9];
         } else {
@@ -22001,7 +23278,7 @@ function validate174(data, { instancePath = "", parentData, parentDataProperty, 
                 for (const key2 of Object.keys(data20)) {
                   let data21 = data20[key2];
                   if (typeof data21 !== "string" && !(typeof data21 == "number" && isFinite(data21))) {
-                    const err39 = { instancePath: instancePath + "/steps/" + i0 + "/values/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), schemaPath: "#/$defs/TextValues/additionalProperties/type", keyword: "type", params: { type: schema270.additionalProperties.type }, message: "must be string,number" };
+                    const err39 = { instancePath: instancePath + "/steps/" + i0 + "/values/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), schemaPath: "#/$defs/TextValues/additionalProperties/type", keyword: "type", params: { type: schema284.additionalProperties.type }, message: "must be string,number" };
                     if (vErrors === null) {
                       vErrors = [err39];
                     } else {
@@ -22060,11 +23337,285 @@ function validate174(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate174.errors = vErrors;
+  validate190.errors = vErrors;
   return errors === 0;
 }
-var schema346 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "credit", "netPremium", "isStandardized", "hasAdultDental"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, variant: { type: "string" }, variantLabel: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, careCost: { $ref: "#/$defs/Dollars" }, careCostParts: { type: "object", additionalProperties: false, required: ["deductible", "copay", "coinsurance", "notCovered"], properties: { deductible: { $ref: "#/$defs/Dollars" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { $ref: "#/$defs/Dollars" }, notCovered: { $ref: "#/$defs/Dollars" } } }, yearlyCost: { $ref: "#/$defs/Dollars" }, worstCase: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, deductiblePerPerson: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, drugDeductiblePerPerson: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, outOfPocketLimitPerPerson: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, needsReferral: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, services: { $ref: "#/$defs/QuotedServices" }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
-function validate176(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema368 = { type: "object", additionalProperties: false, required: ["objectId", "planType", "premium", "credit", "netPremium", "isStandardized", "hasAdultDental"], properties: { objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, metalLevel: { type: "string" }, planType: { type: "string" }, variant: { type: "string" }, variantLabel: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, careCost: { $ref: "#/$defs/Dollars" }, careCostParts: { type: "object", additionalProperties: false, required: ["deductible", "copay", "coinsurance", "notCovered"], properties: { deductible: { $ref: "#/$defs/Dollars" }, copay: { $ref: "#/$defs/Dollars" }, coinsurance: { $ref: "#/$defs/Dollars" }, notCovered: { $ref: "#/$defs/Dollars" } } }, yearlyCost: { $ref: "#/$defs/Dollars" }, careCostAtLeast: { $ref: "#/$defs/Dollars" }, yearlyCostAtLeast: { $ref: "#/$defs/Dollars" }, drugs: { type: "array", items: { $ref: "#/$defs/QuotedDrug" } }, drugListDate: { type: "string" }, worstCase: { $ref: "#/$defs/Dollars" }, deductible: { $ref: "#/$defs/Dollars" }, deductiblePerPerson: { $ref: "#/$defs/Dollars" }, drugDeductible: { $ref: "#/$defs/Dollars" }, drugDeductiblePerPerson: { $ref: "#/$defs/Dollars" }, outOfPocketLimit: { $ref: "#/$defs/Dollars" }, outOfPocketLimitPerPerson: { $ref: "#/$defs/Dollars" }, isHsaEligible: { type: "boolean" }, isStandardized: { type: "boolean" }, needsReferral: { type: "boolean" }, hasChildDental: { type: "boolean" }, hasAdultDental: { type: "boolean" }, documents: { $ref: "#/$defs/Documents" }, services: { $ref: "#/$defs/QuotedServices" }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
+var schema344 = { type: "object", additionalProperties: false, required: ["person", "rxcui", "coverage"], properties: { person: { type: "integer", format: "int32" }, rxcui: { type: "string" }, name: { type: "string" }, coverage: { type: "string", enum: ["listed", "generic-listed", "not-listed", "unknown"] }, alternative: { type: "object", additionalProperties: false, required: ["rxcui"], properties: { rxcui: { type: "string" }, name: { type: "string" } } }, tier: { type: "string" }, service: { type: "string" }, needsPriorAuthorization: { type: "boolean" }, needsStepTherapy: { type: "boolean" }, hasQuantityLimit: { type: "boolean" }, cost: { $ref: "#/$defs/Dollars" }, costUnknownReason: { type: "string", enum: ["needs-price", "needs-generic-price", "unknown-tier", "unknown-cost-sharing", "unknown-coverage"] } } };
+function validate193(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.person === undefined || !func3.call(data, "person")) {
+      const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "person" }, message: "must have required property '" + "person" + "'" };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    if (data.rxcui === undefined || !func3.call(data, "rxcui")) {
+      const err1 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "rxcui" }, message: "must have required property '" + "rxcui" + "'" };
+      if (vErrors === null) {
+        vErrors = [err1];
+      } else {
+        vErrors.push(err1);
+      }
+      errors++;
+    }
+    if (data.coverage === undefined || !func3.call(data, "coverage")) {
+      const err2 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "coverage" }, message: "must have required property '" + "coverage" + "'" };
+      if (vErrors === null) {
+        vErrors = [err2];
+      } else {
+        vErrors.push(err2);
+      }
+      errors++;
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!func3.call(schema344.properties, key0)) {
+        const err3 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["person", "rxcui", "name", "coverage", "alternative", "tier", "service", "needsPriorAuthorization", "needsStepTherapy", "hasQuantityLimit", "cost", "costUnknownReason"] }, message: "must NOT have additional properties" };
+        if (vErrors === null) {
+          vErrors = [err3];
+        } else {
+          vErrors.push(err3);
+        }
+        errors++;
+      }
+    }
+    if (data.person !== undefined && func3.call(data, "person")) {
+      let data0 = data.person;
+      if (!(typeof data0 == "number" && (!(data0 % 1) && !isNaN(data0)) && isFinite(data0))) {
+        const err4 = { instancePath: instancePath + "/person", schemaPath: "#/properties/person/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err4];
+        } else {
+          vErrors.push(err4);
+        }
+        errors++;
+      }
+      if (typeof data0 == "number" && isFinite(data0)) {
+        if (!formats24.validate(data0)) {
+          const err5 = { instancePath: instancePath + "/person", schemaPath: "#/properties/person/format", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' };
+          if (vErrors === null) {
+            vErrors = [err5];
+          } else {
+            vErrors.push(err5);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.rxcui !== undefined && func3.call(data, "rxcui")) {
+      if (typeof data.rxcui !== "string") {
+        const err6 = { instancePath: instancePath + "/rxcui", schemaPath: "#/properties/rxcui/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err6];
+        } else {
+          vErrors.push(err6);
+        }
+        errors++;
+      }
+    }
+    if (data.name !== undefined && func3.call(data, "name")) {
+      if (typeof data.name !== "string") {
+        const err7 = { instancePath: instancePath + "/name", schemaPath: "#/properties/name/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err7];
+        } else {
+          vErrors.push(err7);
+        }
+        errors++;
+      }
+    }
+    if (data.coverage !== undefined && func3.call(data, "coverage")) {
+      let data3 = data.coverage;
+      if (typeof data3 !== "string") {
+        const err8 = { instancePath: instancePath + "/coverage", schemaPath: "#/properties/coverage/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err8];
+        } else {
+          vErrors.push(err8);
+        }
+        errors++;
+      }
+      if (!(data3 === "listed" || data3 === "generic-listed" || data3 === "not-listed" || data3 === "unknown")) {
+        const err9 = { instancePath: instancePath + "/coverage", schemaPath: "#/properties/coverage/enum", keyword: "enum", params: { allowedValues: schema344.properties.coverage.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err9];
+        } else {
+          vErrors.push(err9);
+        }
+        errors++;
+      }
+    }
+    if (data.alternative !== undefined && func3.call(data, "alternative")) {
+      let data4 = data.alternative;
+      if (data4 && typeof data4 == "object" && !Array.isArray(data4)) {
+        if (data4.rxcui === undefined || !func3.call(data4, "rxcui")) {
+          const err10 = { instancePath: instancePath + "/alternative", schemaPath: "#/properties/alternative/required", keyword: "required", params: { missingProperty: "rxcui" }, message: "must have required property '" + "rxcui" + "'" };
+          if (vErrors === null) {
+            vErrors = [err10];
+          } else {
+            vErrors.push(err10);
+          }
+          errors++;
+        }
+        for (const key1 of Object.keys(data4)) {
+          if (!(key1 === "rxcui" || key1 === "name")) {
+            const err11 = { instancePath: instancePath + "/alternative", schemaPath: "#/properties/alternative/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["rxcui", "name"] }, message: "must NOT have additional properties" };
+            if (vErrors === null) {
+              vErrors = [err11];
+            } else {
+              vErrors.push(err11);
+            }
+            errors++;
+          }
+        }
+        if (data4.rxcui !== undefined && func3.call(data4, "rxcui")) {
+          if (typeof data4.rxcui !== "string") {
+            const err12 = { instancePath: instancePath + "/alternative/rxcui", schemaPath: "#/properties/alternative/properties/rxcui/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+            if (vErrors === null) {
+              vErrors = [err12];
+            } else {
+              vErrors.push(err12);
+            }
+            errors++;
+          }
+        }
+        if (data4.name !== undefined && func3.call(data4, "name")) {
+          if (typeof data4.name !== "string") {
+            const err13 = { instancePath: instancePath + "/alternative/name", schemaPath: "#/properties/alternative/properties/name/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+            if (vErrors === null) {
+              vErrors = [err13];
+            } else {
+              vErrors.push(err13);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err14 = { instancePath: instancePath + "/alternative", schemaPath: "#/properties/alternative/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+        if (vErrors === null) {
+          vErrors = [err14];
+        } else {
+          vErrors.push(err14);
+        }
+        errors++;
+      }
+    }
+    if (data.tier !== undefined && func3.call(data, "tier")) {
+      if (typeof data.tier !== "string") {
+        const err15 = { instancePath: instancePath + "/tier", schemaPath: "#/properties/tier/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err15];
+        } else {
+          vErrors.push(err15);
+        }
+        errors++;
+      }
+    }
+    if (data.service !== undefined && func3.call(data, "service")) {
+      if (typeof data.service !== "string") {
+        const err16 = { instancePath: instancePath + "/service", schemaPath: "#/properties/service/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err16];
+        } else {
+          vErrors.push(err16);
+        }
+        errors++;
+      }
+    }
+    if (data.needsPriorAuthorization !== undefined && func3.call(data, "needsPriorAuthorization")) {
+      if (typeof data.needsPriorAuthorization !== "boolean") {
+        const err17 = { instancePath: instancePath + "/needsPriorAuthorization", schemaPath: "#/properties/needsPriorAuthorization/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err17];
+        } else {
+          vErrors.push(err17);
+        }
+        errors++;
+      }
+    }
+    if (data.needsStepTherapy !== undefined && func3.call(data, "needsStepTherapy")) {
+      if (typeof data.needsStepTherapy !== "boolean") {
+        const err18 = { instancePath: instancePath + "/needsStepTherapy", schemaPath: "#/properties/needsStepTherapy/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err18];
+        } else {
+          vErrors.push(err18);
+        }
+        errors++;
+      }
+    }
+    if (data.hasQuantityLimit !== undefined && func3.call(data, "hasQuantityLimit")) {
+      if (typeof data.hasQuantityLimit !== "boolean") {
+        const err19 = { instancePath: instancePath + "/hasQuantityLimit", schemaPath: "#/properties/hasQuantityLimit/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err19];
+        } else {
+          vErrors.push(err19);
+        }
+        errors++;
+      }
+    }
+    if (data.cost !== undefined && func3.call(data, "cost")) {
+      let data12 = data.cost;
+      if (typeof data12 == "number" && isFinite(data12)) {
+        if (data12 < 0 || isNaN(data12)) {
+          const err20 = { instancePath: instancePath + "/cost", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err20];
+          } else {
+            vErrors.push(err20);
+          }
+          errors++;
+        }
+      } else {
+        const err21 = { instancePath: instancePath + "/cost", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err21];
+        } else {
+          vErrors.push(err21);
+        }
+        errors++;
+      }
+    }
+    if (data.costUnknownReason !== undefined && func3.call(data, "costUnknownReason")) {
+      let data13 = data.costUnknownReason;
+      if (typeof data13 !== "string") {
+        const err22 = { instancePath: instancePath + "/costUnknownReason", schemaPath: "#/properties/costUnknownReason/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err22];
+        } else {
+          vErrors.push(err22);
+        }
+        errors++;
+      }
+      if (!(data13 === "needs-price" || data13 === "needs-generic-price" || data13 === "unknown-tier" || data13 === "unknown-cost-sharing" || data13 === "unknown-coverage")) {
+        const err23 = { instancePath: instancePath + "/costUnknownReason", schemaPath: "#/properties/costUnknownReason/enum", keyword: "enum", params: { allowedValues: schema344.properties.costUnknownReason.enum }, message: "must be equal to one of the allowed values" };
+        if (vErrors === null) {
+          vErrors = [err23];
+        } else {
+          vErrors.push(err23);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err24 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    if (vErrors === null) {
+      vErrors = [err24];
+    } else {
+      vErrors.push(err24);
+    }
+    errors++;
+  }
+  validate193.errors = vErrors;
+  return errors === 0;
+}
+function validate192(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22132,8 +23683,8 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema346.properties, key0)) {
-        const err7 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "planName", "issuer", "metalLevel", "planType", "variant", "variantLabel", "premium", "credit", "netPremium", "careCost", "careCostParts", "yearlyCost", "worstCase", "deductible", "deductiblePerPerson", "drugDeductible", "drugDeductiblePerPerson", "outOfPocketLimit", "outOfPocketLimitPerPerson", "isHsaEligible", "isStandardized", "needsReferral", "hasChildDental", "hasAdultDental", "documents", "services", "notes"] }, message: "must NOT have additional properties" };
+      if (!func3.call(schema368.properties, key0)) {
+        const err7 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "planName", "issuer", "metalLevel", "planType", "variant", "variantLabel", "premium", "credit", "netPremium", "careCost", "careCostParts", "yearlyCost", "careCostAtLeast", "yearlyCostAtLeast", "drugs", "drugListDate", "worstCase", "deductible", "deductiblePerPerson", "drugDeductible", "drugDeductiblePerPerson", "outOfPocketLimit", "outOfPocketLimitPerPerson", "isHsaEligible", "isStandardized", "needsReferral", "hasChildDental", "hasAdultDental", "documents", "services", "notes"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -22477,11 +24028,11 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.worstCase !== undefined && func3.call(data, "worstCase")) {
-      let data17 = data.worstCase;
+    if (data.careCostAtLeast !== undefined && func3.call(data, "careCostAtLeast")) {
+      let data17 = data.careCostAtLeast;
       if (typeof data17 == "number" && isFinite(data17)) {
         if (data17 < 0 || isNaN(data17)) {
-          const err39 = { instancePath: instancePath + "/worstCase", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          const err39 = { instancePath: instancePath + "/careCostAtLeast", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
           if (vErrors === null) {
             vErrors = [err39];
           } else {
@@ -22490,7 +24041,7 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
       } else {
-        const err40 = { instancePath: instancePath + "/worstCase", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        const err40 = { instancePath: instancePath + "/careCostAtLeast", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
         if (vErrors === null) {
           vErrors = [err40];
         } else {
@@ -22499,11 +24050,11 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      let data18 = data.deductible;
+    if (data.yearlyCostAtLeast !== undefined && func3.call(data, "yearlyCostAtLeast")) {
+      let data18 = data.yearlyCostAtLeast;
       if (typeof data18 == "number" && isFinite(data18)) {
         if (data18 < 0 || isNaN(data18)) {
-          const err41 = { instancePath: instancePath + "/deductible", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          const err41 = { instancePath: instancePath + "/yearlyCostAtLeast", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
           if (vErrors === null) {
             vErrors = [err41];
           } else {
@@ -22512,7 +24063,7 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
       } else {
-        const err42 = { instancePath: instancePath + "/deductible", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        const err42 = { instancePath: instancePath + "/yearlyCostAtLeast", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
         if (vErrors === null) {
           vErrors = [err42];
         } else {
@@ -22521,20 +24072,29 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.deductiblePerPerson !== undefined && func3.call(data, "deductiblePerPerson")) {
-      let data19 = data.deductiblePerPerson;
-      if (typeof data19 == "number" && isFinite(data19)) {
-        if (data19 < 0 || isNaN(data19)) {
-          const err43 = { instancePath: instancePath + "/deductiblePerPerson", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
-          if (vErrors === null) {
-            vErrors = [err43];
-          } else {
-            vErrors.push(err43);
+    if (data.drugs !== undefined && func3.call(data, "drugs")) {
+      let data19 = data.drugs;
+      if (Array.isArray(data19)) {
+        const len0 = data19.length;
+        for (let i0 = 0;i0 < len0; i0++) {
+          if (!validate193(data19[i0], { instancePath: instancePath + "/drugs/" + i0, parentData: data19, parentDataProperty: i0, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate193.errors : append(vErrors, validate193.errors);
+            errors = vErrors.length;
           }
-          errors++;
         }
       } else {
-        const err44 = { instancePath: instancePath + "/deductiblePerPerson", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        const err43 = { instancePath: instancePath + "/drugs", schemaPath: "#/properties/drugs/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err43];
+        } else {
+          vErrors.push(err43);
+        }
+        errors++;
+      }
+    }
+    if (data.drugListDate !== undefined && func3.call(data, "drugListDate")) {
+      if (typeof data.drugListDate !== "string") {
+        const err44 = { instancePath: instancePath + "/drugListDate", schemaPath: "#/properties/drugListDate/type", keyword: "type", params: { type: "string" }, message: "must be string" };
         if (vErrors === null) {
           vErrors = [err44];
         } else {
@@ -22543,11 +24103,11 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      let data20 = data.drugDeductible;
-      if (typeof data20 == "number" && isFinite(data20)) {
-        if (data20 < 0 || isNaN(data20)) {
-          const err45 = { instancePath: instancePath + "/drugDeductible", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+    if (data.worstCase !== undefined && func3.call(data, "worstCase")) {
+      let data22 = data.worstCase;
+      if (typeof data22 == "number" && isFinite(data22)) {
+        if (data22 < 0 || isNaN(data22)) {
+          const err45 = { instancePath: instancePath + "/worstCase", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
           if (vErrors === null) {
             vErrors = [err45];
           } else {
@@ -22556,7 +24116,7 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
       } else {
-        const err46 = { instancePath: instancePath + "/drugDeductible", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        const err46 = { instancePath: instancePath + "/worstCase", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
         if (vErrors === null) {
           vErrors = [err46];
         } else {
@@ -22565,11 +24125,11 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.drugDeductiblePerPerson !== undefined && func3.call(data, "drugDeductiblePerPerson")) {
-      let data21 = data.drugDeductiblePerPerson;
-      if (typeof data21 == "number" && isFinite(data21)) {
-        if (data21 < 0 || isNaN(data21)) {
-          const err47 = { instancePath: instancePath + "/drugDeductiblePerPerson", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+    if (data.deductible !== undefined && func3.call(data, "deductible")) {
+      let data23 = data.deductible;
+      if (typeof data23 == "number" && isFinite(data23)) {
+        if (data23 < 0 || isNaN(data23)) {
+          const err47 = { instancePath: instancePath + "/deductible", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
           if (vErrors === null) {
             vErrors = [err47];
           } else {
@@ -22578,7 +24138,7 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
       } else {
-        const err48 = { instancePath: instancePath + "/drugDeductiblePerPerson", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        const err48 = { instancePath: instancePath + "/deductible", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
         if (vErrors === null) {
           vErrors = [err48];
         } else {
@@ -22587,11 +24147,11 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      let data22 = data.outOfPocketLimit;
-      if (typeof data22 == "number" && isFinite(data22)) {
-        if (data22 < 0 || isNaN(data22)) {
-          const err49 = { instancePath: instancePath + "/outOfPocketLimit", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+    if (data.deductiblePerPerson !== undefined && func3.call(data, "deductiblePerPerson")) {
+      let data24 = data.deductiblePerPerson;
+      if (typeof data24 == "number" && isFinite(data24)) {
+        if (data24 < 0 || isNaN(data24)) {
+          const err49 = { instancePath: instancePath + "/deductiblePerPerson", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
           if (vErrors === null) {
             vErrors = [err49];
           } else {
@@ -22600,7 +24160,7 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
       } else {
-        const err50 = { instancePath: instancePath + "/outOfPocketLimit", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        const err50 = { instancePath: instancePath + "/deductiblePerPerson", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
         if (vErrors === null) {
           vErrors = [err50];
         } else {
@@ -22609,11 +24169,11 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.outOfPocketLimitPerPerson !== undefined && func3.call(data, "outOfPocketLimitPerPerson")) {
-      let data23 = data.outOfPocketLimitPerPerson;
-      if (typeof data23 == "number" && isFinite(data23)) {
-        if (data23 < 0 || isNaN(data23)) {
-          const err51 = { instancePath: instancePath + "/outOfPocketLimitPerPerson", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+    if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
+      let data25 = data.drugDeductible;
+      if (typeof data25 == "number" && isFinite(data25)) {
+        if (data25 < 0 || isNaN(data25)) {
+          const err51 = { instancePath: instancePath + "/drugDeductible", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
           if (vErrors === null) {
             vErrors = [err51];
           } else {
@@ -22622,7 +24182,7 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
       } else {
-        const err52 = { instancePath: instancePath + "/outOfPocketLimitPerPerson", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        const err52 = { instancePath: instancePath + "/drugDeductible", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
         if (vErrors === null) {
           vErrors = [err52];
         } else {
@@ -22631,20 +24191,20 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.isHsaEligible !== undefined && func3.call(data, "isHsaEligible")) {
-      if (typeof data.isHsaEligible !== "boolean") {
-        const err53 = { instancePath: instancePath + "/isHsaEligible", schemaPath: "#/properties/isHsaEligible/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
-        if (vErrors === null) {
-          vErrors = [err53];
-        } else {
-          vErrors.push(err53);
+    if (data.drugDeductiblePerPerson !== undefined && func3.call(data, "drugDeductiblePerPerson")) {
+      let data26 = data.drugDeductiblePerPerson;
+      if (typeof data26 == "number" && isFinite(data26)) {
+        if (data26 < 0 || isNaN(data26)) {
+          const err53 = { instancePath: instancePath + "/drugDeductiblePerPerson", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err53];
+          } else {
+            vErrors.push(err53);
+          }
+          errors++;
         }
-        errors++;
-      }
-    }
-    if (data.isStandardized !== undefined && func3.call(data, "isStandardized")) {
-      if (typeof data.isStandardized !== "boolean") {
-        const err54 = { instancePath: instancePath + "/isStandardized", schemaPath: "#/properties/isStandardized/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+      } else {
+        const err54 = { instancePath: instancePath + "/drugDeductiblePerPerson", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
         if (vErrors === null) {
           vErrors = [err54];
         } else {
@@ -22653,20 +24213,20 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.needsReferral !== undefined && func3.call(data, "needsReferral")) {
-      if (typeof data.needsReferral !== "boolean") {
-        const err55 = { instancePath: instancePath + "/needsReferral", schemaPath: "#/properties/needsReferral/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
-        if (vErrors === null) {
-          vErrors = [err55];
-        } else {
-          vErrors.push(err55);
+    if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
+      let data27 = data.outOfPocketLimit;
+      if (typeof data27 == "number" && isFinite(data27)) {
+        if (data27 < 0 || isNaN(data27)) {
+          const err55 = { instancePath: instancePath + "/outOfPocketLimit", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err55];
+          } else {
+            vErrors.push(err55);
+          }
+          errors++;
         }
-        errors++;
-      }
-    }
-    if (data.hasChildDental !== undefined && func3.call(data, "hasChildDental")) {
-      if (typeof data.hasChildDental !== "boolean") {
-        const err56 = { instancePath: instancePath + "/hasChildDental", schemaPath: "#/properties/hasChildDental/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+      } else {
+        const err56 = { instancePath: instancePath + "/outOfPocketLimit", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
         if (vErrors === null) {
           vErrors = [err56];
         } else {
@@ -22675,93 +24235,100 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
+    if (data.outOfPocketLimitPerPerson !== undefined && func3.call(data, "outOfPocketLimitPerPerson")) {
+      let data28 = data.outOfPocketLimitPerPerson;
+      if (typeof data28 == "number" && isFinite(data28)) {
+        if (data28 < 0 || isNaN(data28)) {
+          const err57 = { instancePath: instancePath + "/outOfPocketLimitPerPerson", schemaPath: "#/$defs/Dollars/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err57];
+          } else {
+            vErrors.push(err57);
+          }
+          errors++;
+        }
+      } else {
+        const err58 = { instancePath: instancePath + "/outOfPocketLimitPerPerson", schemaPath: "#/$defs/Dollars/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err58];
+        } else {
+          vErrors.push(err58);
+        }
+        errors++;
+      }
+    }
+    if (data.isHsaEligible !== undefined && func3.call(data, "isHsaEligible")) {
+      if (typeof data.isHsaEligible !== "boolean") {
+        const err59 = { instancePath: instancePath + "/isHsaEligible", schemaPath: "#/properties/isHsaEligible/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err59];
+        } else {
+          vErrors.push(err59);
+        }
+        errors++;
+      }
+    }
+    if (data.isStandardized !== undefined && func3.call(data, "isStandardized")) {
+      if (typeof data.isStandardized !== "boolean") {
+        const err60 = { instancePath: instancePath + "/isStandardized", schemaPath: "#/properties/isStandardized/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err60];
+        } else {
+          vErrors.push(err60);
+        }
+        errors++;
+      }
+    }
+    if (data.needsReferral !== undefined && func3.call(data, "needsReferral")) {
+      if (typeof data.needsReferral !== "boolean") {
+        const err61 = { instancePath: instancePath + "/needsReferral", schemaPath: "#/properties/needsReferral/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err61];
+        } else {
+          vErrors.push(err61);
+        }
+        errors++;
+      }
+    }
+    if (data.hasChildDental !== undefined && func3.call(data, "hasChildDental")) {
+      if (typeof data.hasChildDental !== "boolean") {
+        const err62 = { instancePath: instancePath + "/hasChildDental", schemaPath: "#/properties/hasChildDental/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        if (vErrors === null) {
+          vErrors = [err62];
+        } else {
+          vErrors.push(err62);
+        }
+        errors++;
+      }
+    }
     if (data.hasAdultDental !== undefined && func3.call(data, "hasAdultDental")) {
       if (typeof data.hasAdultDental !== "boolean") {
-        const err57 = { instancePath: instancePath + "/hasAdultDental", schemaPath: "#/properties/hasAdultDental/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
+        const err63 = { instancePath: instancePath + "/hasAdultDental", schemaPath: "#/properties/hasAdultDental/type", keyword: "type", params: { type: "boolean" }, message: "must be boolean" };
         if (vErrors === null) {
-          vErrors = [err57];
+          vErrors = [err63];
         } else {
-          vErrors.push(err57);
+          vErrors.push(err63);
         }
         errors++;
       }
     }
     if (data.documents !== undefined && func3.call(data, "documents")) {
-      let data29 = data.documents;
-      if (data29 && typeof data29 == "object" && !Array.isArray(data29)) {
-        if (Object.keys(data29).length > 20) {
-          const err58 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/maxProperties", keyword: "maxProperties", params: { limit: 20 }, message: "must NOT have more than 20 properties" };
+      let data34 = data.documents;
+      if (data34 && typeof data34 == "object" && !Array.isArray(data34)) {
+        if (Object.keys(data34).length > 20) {
+          const err64 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/maxProperties", keyword: "maxProperties", params: { limit: 20 }, message: "must NOT have more than 20 properties" };
           if (vErrors === null) {
-            vErrors = [err58];
+            vErrors = [err64];
           } else {
-            vErrors.push(err58);
+            vErrors.push(err64);
           }
           errors++;
         }
-        for (const key2 of Object.keys(data29)) {
-          const _errs80 = errors;
+        for (const key2 of Object.keys(data34)) {
+          const _errs91 = errors;
           if (typeof key2 === "string") {
             if (func0(key2) > 64) {
-              const err59 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/propertyNames/maxLength", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters", propertyName: key2 };
-              if (vErrors === null) {
-                vErrors = [err59];
-              } else {
-                vErrors.push(err59);
-              }
-              errors++;
-            }
-            if (func0(key2) < 1) {
-              const err60 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/propertyNames/minLength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key2 };
-              if (vErrors === null) {
-                vErrors = [err60];
-              } else {
-                vErrors.push(err60);
-              }
-              errors++;
-            }
-            if (!pattern25.test(key2)) {
-              const err61 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/propertyNames/pattern", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"', propertyName: key2 };
-              if (vErrors === null) {
-                vErrors = [err61];
-              } else {
-                vErrors.push(err61);
-              }
-              errors++;
-            }
-          } else {
-            const err62 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/propertyNames/type", keyword: "type", params: { type: "string" }, message: "must be string", propertyName: key2 };
-            if (vErrors === null) {
-              vErrors = [err62];
-            } else {
-              vErrors.push(err62);
-            }
-            errors++;
-          }
-          var valid19 = _errs80 === errors;
-          if (!valid19) {
-            const err63 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/propertyNames", keyword: "propertyNames", params: { propertyName: key2 }, message: "property name must be valid" };
-            if (vErrors === null) {
-              vErrors = [err63];
-            } else {
-              vErrors.push(err63);
-            }
-            errors++;
-          }
-        }
-        for (const key3 of Object.keys(data29)) {
-          let data30 = data29[key3];
-          if (typeof data30 === "string") {
-            if (data30.length > 2048 && func0(data30) > 2048) {
-              const err64 = { instancePath: instancePath + "/documents/" + key3.replace(/~/g, "~0").replace(/\//g, "~1"), schemaPath: "#/$defs/Documents/additionalProperties/maxLength", keyword: "maxLength", params: { limit: 2048 }, message: "must NOT have more than 2048 characters" };
-              if (vErrors === null) {
-                vErrors = [err64];
-              } else {
-                vErrors.push(err64);
-              }
-              errors++;
-            }
-            if (!pattern26.test(data30)) {
-              const err65 = { instancePath: instancePath + "/documents/" + key3.replace(/~/g, "~0").replace(/\//g, "~1"), schemaPath: "#/$defs/Documents/additionalProperties/pattern", keyword: "pattern", params: { pattern: "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" + '"' };
+              const err65 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/propertyNames/maxLength", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters", propertyName: key2 };
               if (vErrors === null) {
                 vErrors = [err65];
               } else {
@@ -22769,65 +24336,124 @@ function validate176(data, { instancePath = "", parentData, parentDataProperty, 
               }
               errors++;
             }
+            if (func0(key2) < 1) {
+              const err66 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/propertyNames/minLength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key2 };
+              if (vErrors === null) {
+                vErrors = [err66];
+              } else {
+                vErrors.push(err66);
+              }
+              errors++;
+            }
+            if (!pattern25.test(key2)) {
+              const err67 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/propertyNames/pattern", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"', propertyName: key2 };
+              if (vErrors === null) {
+                vErrors = [err67];
+              } else {
+                vErrors.push(err67);
+              }
+              errors++;
+            }
           } else {
-            const err66 = { instancePath: instancePath + "/documents/" + key3.replace(/~/g, "~0").replace(/\//g, "~1"), schemaPath: "#/$defs/Documents/additionalProperties/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+            const err68 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/propertyNames/type", keyword: "type", params: { type: "string" }, message: "must be string", propertyName: key2 };
             if (vErrors === null) {
-              vErrors = [err66];
+              vErrors = [err68];
             } else {
-              vErrors.push(err66);
+              vErrors.push(err68);
+            }
+            errors++;
+          }
+          var valid23 = _errs91 === errors;
+          if (!valid23) {
+            const err69 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/propertyNames", keyword: "propertyNames", params: { propertyName: key2 }, message: "property name must be valid" };
+            if (vErrors === null) {
+              vErrors = [err69];
+            } else {
+              vErrors.push(err69);
+            }
+            errors++;
+          }
+        }
+        for (const key3 of Object.keys(data34)) {
+          let data35 = data34[key3];
+          if (typeof data35 === "string") {
+            if (data35.length > 2048 && func0(data35) > 2048) {
+              const err70 = { instancePath: instancePath + "/documents/" + key3.replace(/~/g, "~0").replace(/\//g, "~1"), schemaPath: "#/$defs/Documents/additionalProperties/maxLength", keyword: "maxLength", params: { limit: 2048 }, message: "must NOT have more than 2048 characters" };
+              if (vErrors === null) {
+                vErrors = [err70];
+              } else {
+                vErrors.push(err70);
+              }
+              errors++;
+            }
+            if (!pattern26.test(data35)) {
+              const err71 = { instancePath: instancePath + "/documents/" + key3.replace(/~/g, "~0").replace(/\//g, "~1"), schemaPath: "#/$defs/Documents/additionalProperties/pattern", keyword: "pattern", params: { pattern: "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" + '"' };
+              if (vErrors === null) {
+                vErrors = [err71];
+              } else {
+                vErrors.push(err71);
+              }
+              errors++;
+            }
+          } else {
+            const err72 = { instancePath: instancePath + "/documents/" + key3.replace(/~/g, "~0").replace(/\//g, "~1"), schemaPath: "#/$defs/Documents/additionalProperties/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+            if (vErrors === null) {
+              vErrors = [err72];
+            } else {
+              vErrors.push(err72);
             }
             errors++;
           }
         }
       } else {
-        const err67 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+        const err73 = { instancePath: instancePath + "/documents", schemaPath: "#/$defs/Documents/type", keyword: "type", params: { type: "object" }, message: "must be object" };
         if (vErrors === null) {
-          vErrors = [err67];
+          vErrors = [err73];
         } else {
-          vErrors.push(err67);
+          vErrors.push(err73);
         }
         errors++;
       }
     }
     if (data.services !== undefined && func3.call(data, "services")) {
-      if (!validate177(data.services, { instancePath: instancePath + "/services", parentData: data, parentDataProperty: "services", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate177.errors : append(vErrors, validate177.errors);
+      if (!validate195(data.services, { instancePath: instancePath + "/services", parentData: data, parentDataProperty: "services", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate195.errors : append(vErrors, validate195.errors);
         errors = vErrors.length;
       }
     }
     if (data.notes !== undefined && func3.call(data, "notes")) {
-      let data32 = data.notes;
-      if (Array.isArray(data32)) {
-        const len0 = data32.length;
-        for (let i0 = 0;i0 < len0; i0++) {
-          if (!validate136(data32[i0], { instancePath: instancePath + "/notes/" + i0, parentData: data32, parentDataProperty: i0, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate136.errors : append(vErrors, validate136.errors);
+      let data37 = data.notes;
+      if (Array.isArray(data37)) {
+        const len1 = data37.length;
+        for (let i1 = 0;i1 < len1; i1++) {
+          if (!validate143(data37[i1], { instancePath: instancePath + "/notes/" + i1, parentData: data37, parentDataProperty: i1, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate143.errors : append(vErrors, validate143.errors);
             errors = vErrors.length;
           }
         }
       } else {
-        const err68 = { instancePath: instancePath + "/notes", schemaPath: "#/properties/notes/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err74 = { instancePath: instancePath + "/notes", schemaPath: "#/properties/notes/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err68];
+          vErrors = [err74];
         } else {
-          vErrors.push(err68);
+          vErrors.push(err74);
         }
         errors++;
       }
     }
   } else {
-    const err69 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err75 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err69];
+      vErrors = [err75];
     } else {
-      vErrors.push(err69);
+      vErrors.push(err75);
     }
     errors++;
   }
-  validate176.errors = vErrors;
+  validate192.errors = vErrors;
   return errors === 0;
 }
-function validate148(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate155(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22986,11 +24612,11 @@ function validate148(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate148.errors = vErrors;
+  validate155.errors = vErrors;
   return errors === 0;
 }
-var schema374 = { type: "object", additionalProperties: false, required: ["status", "detail", "previous", "notes"], properties: { status: { type: "string", enum: ["same-plan", "other-plan", "other-insurer", "unknown-premium", "ended", "not-stored", "not-offered", "needs-zip-code", "ambiguous"] }, detail: { type: "string" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, previous: { type: "object", additionalProperties: false, required: ["planYear", "objectId"], properties: { planYear: { type: "integer", format: "int32" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, subsidy: { $ref: "#/$defs/Subsidy" } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
-function validate183(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema400 = { type: "object", additionalProperties: false, required: ["status", "detail", "previous", "notes"], properties: { status: { type: "string", enum: ["same-plan", "other-plan", "other-insurer", "unknown-premium", "ended", "not-stored", "not-offered", "needs-zip-code", "ambiguous"] }, detail: { type: "string" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, previous: { type: "object", additionalProperties: false, required: ["planYear", "objectId"], properties: { planYear: { type: "integer", format: "int32" }, objectId: { type: "string" }, planName: { type: "string" }, issuer: { type: "string" }, premium: { $ref: "#/$defs/Dollars" }, credit: { $ref: "#/$defs/Dollars" }, netPremium: { $ref: "#/$defs/Dollars" }, subsidy: { $ref: "#/$defs/Subsidy" } } }, drugs: { type: "array", items: { type: "object", additionalProperties: false, required: ["change", "previous", "next"], properties: { change: { type: "string", enum: ["loses-coverage", "gains-coverage", "other-tier", "new-restriction", "none", "unknown"] }, previous: { $ref: "#/$defs/QuotedDrug" }, next: { $ref: "#/$defs/QuotedDrug" } } } }, notes: { type: "array", items: { $ref: "#/$defs/Note" } } } };
+function validate201(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -23031,8 +24657,8 @@ function validate183(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema374.properties, key0)) {
-        const err4 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["status", "detail", "objectId", "planName", "issuer", "premium", "credit", "netPremium", "previous", "notes"] }, message: "must NOT have additional properties" };
+      if (!func3.call(schema400.properties, key0)) {
+        const err4 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["status", "detail", "objectId", "planName", "issuer", "premium", "credit", "netPremium", "previous", "drugs", "notes"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -23053,7 +24679,7 @@ function validate183(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "same-plan" || data0 === "other-plan" || data0 === "other-insurer" || data0 === "unknown-premium" || data0 === "ended" || data0 === "not-stored" || data0 === "not-offered" || data0 === "needs-zip-code" || data0 === "ambiguous")) {
-        const err6 = { instancePath: instancePath + "/status", schemaPath: "#/properties/status/enum", keyword: "enum", params: { allowedValues: schema374.properties.status.enum }, message: "must be equal to one of the allowed values" };
+        const err6 = { instancePath: instancePath + "/status", schemaPath: "#/properties/status/enum", keyword: "enum", params: { allowedValues: schema400.properties.status.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err6];
         } else {
@@ -23327,8 +24953,8 @@ function validate183(data, { instancePath = "", parentData, parentDataProperty, 
           }
         }
         if (data8.subsidy !== undefined && func3.call(data8, "subsidy")) {
-          if (!validate174(data8.subsidy, { instancePath: instancePath + "/previous/subsidy", parentData: data8, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate174.errors : append(vErrors, validate174.errors);
+          if (!validate190(data8.subsidy, { instancePath: instancePath + "/previous/subsidy", parentData: data8, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate190.errors : append(vErrors, validate190.errors);
             errors = vErrors.length;
           }
         }
@@ -23342,39 +24968,137 @@ function validate183(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
-    if (data.notes !== undefined && func3.call(data, "notes")) {
-      let data17 = data.notes;
+    if (data.drugs !== undefined && func3.call(data, "drugs")) {
+      let data17 = data.drugs;
       if (Array.isArray(data17)) {
         const len0 = data17.length;
         for (let i0 = 0;i0 < len0; i0++) {
-          if (!validate136(data17[i0], { instancePath: instancePath + "/notes/" + i0, parentData: data17, parentDataProperty: i0, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate136.errors : append(vErrors, validate136.errors);
+          let data18 = data17[i0];
+          if (data18 && typeof data18 == "object" && !Array.isArray(data18)) {
+            if (data18.change === undefined || !func3.call(data18, "change")) {
+              const err32 = { instancePath: instancePath + "/drugs/" + i0, schemaPath: "#/properties/drugs/items/required", keyword: "required", params: { missingProperty: "change" }, message: "must have required property '" + "change" + "'" };
+              if (vErrors === null) {
+                vErrors = [err32];
+              } else {
+                vErrors.push(err32);
+              }
+              errors++;
+            }
+            if (data18.previous === undefined || !func3.call(data18, "previous")) {
+              const err33 = { instancePath: instancePath + "/drugs/" + i0, schemaPath: "#/properties/drugs/items/required", keyword: "required", params: { missingProperty: "previous" }, message: "must have required property '" + "previous" + "'" };
+              if (vErrors === null) {
+                vErrors = [err33];
+              } else {
+                vErrors.push(err33);
+              }
+              errors++;
+            }
+            if (data18.next === undefined || !func3.call(data18, "next")) {
+              const err34 = { instancePath: instancePath + "/drugs/" + i0, schemaPath: "#/properties/drugs/items/required", keyword: "required", params: { missingProperty: "next" }, message: "must have required property '" + "next" + "'" };
+              if (vErrors === null) {
+                vErrors = [err34];
+              } else {
+                vErrors.push(err34);
+              }
+              errors++;
+            }
+            for (const key2 of Object.keys(data18)) {
+              if (!(key2 === "change" || key2 === "previous" || key2 === "next")) {
+                const err35 = { instancePath: instancePath + "/drugs/" + i0, schemaPath: "#/properties/drugs/items/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["change", "previous", "next"] }, message: "must NOT have additional properties" };
+                if (vErrors === null) {
+                  vErrors = [err35];
+                } else {
+                  vErrors.push(err35);
+                }
+                errors++;
+              }
+            }
+            if (data18.change !== undefined && func3.call(data18, "change")) {
+              let data19 = data18.change;
+              if (typeof data19 !== "string") {
+                const err36 = { instancePath: instancePath + "/drugs/" + i0 + "/change", schemaPath: "#/properties/drugs/items/properties/change/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+                if (vErrors === null) {
+                  vErrors = [err36];
+                } else {
+                  vErrors.push(err36);
+                }
+                errors++;
+              }
+              if (!(data19 === "loses-coverage" || data19 === "gains-coverage" || data19 === "other-tier" || data19 === "new-restriction" || data19 === "none" || data19 === "unknown")) {
+                const err37 = { instancePath: instancePath + "/drugs/" + i0 + "/change", schemaPath: "#/properties/drugs/items/properties/change/enum", keyword: "enum", params: { allowedValues: schema400.properties.drugs.items.properties.change.enum }, message: "must be equal to one of the allowed values" };
+                if (vErrors === null) {
+                  vErrors = [err37];
+                } else {
+                  vErrors.push(err37);
+                }
+                errors++;
+              }
+            }
+            if (data18.previous !== undefined && func3.call(data18, "previous")) {
+              if (!validate193(data18.previous, { instancePath: instancePath + "/drugs/" + i0 + "/previous", parentData: data18, parentDataProperty: "previous", rootData, dynamicAnchors })) {
+                vErrors = vErrors === null ? validate193.errors : append(vErrors, validate193.errors);
+                errors = vErrors.length;
+              }
+            }
+            if (data18.next !== undefined && func3.call(data18, "next")) {
+              if (!validate193(data18.next, { instancePath: instancePath + "/drugs/" + i0 + "/next", parentData: data18, parentDataProperty: "next", rootData, dynamicAnchors })) {
+                vErrors = vErrors === null ? validate193.errors : append(vErrors, validate193.errors);
+                errors = vErrors.length;
+              }
+            }
+          } else {
+            const err38 = { instancePath: instancePath + "/drugs/" + i0, schemaPath: "#/properties/drugs/items/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+            if (vErrors === null) {
+              vErrors = [err38];
+            } else {
+              vErrors.push(err38);
+            }
+            errors++;
+          }
+        }
+      } else {
+        const err39 = { instancePath: instancePath + "/drugs", schemaPath: "#/properties/drugs/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err39];
+        } else {
+          vErrors.push(err39);
+        }
+        errors++;
+      }
+    }
+    if (data.notes !== undefined && func3.call(data, "notes")) {
+      let data22 = data.notes;
+      if (Array.isArray(data22)) {
+        const len1 = data22.length;
+        for (let i1 = 0;i1 < len1; i1++) {
+          if (!validate143(data22[i1], { instancePath: instancePath + "/notes/" + i1, parentData: data22, parentDataProperty: i1, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate143.errors : append(vErrors, validate143.errors);
             errors = vErrors.length;
           }
         }
       } else {
-        const err32 = { instancePath: instancePath + "/notes", schemaPath: "#/properties/notes/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        const err40 = { instancePath: instancePath + "/notes", schemaPath: "#/properties/notes/type", keyword: "type", params: { type: "array" }, message: "must be array" };
         if (vErrors === null) {
-          vErrors = [err32];
+          vErrors = [err40];
         } else {
-          vErrors.push(err32);
+          vErrors.push(err40);
         }
         errors++;
       }
     }
   } else {
-    const err33 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err41 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err33];
+      vErrors = [err41];
     } else {
-      vErrors.push(err33);
+      vErrors.push(err41);
     }
     errors++;
   }
-  validate183.errors = vErrors;
+  validate201.errors = vErrors;
   return errors === 0;
 }
-function validate1171(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1200(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -23487,7 +25211,7 @@ function validate1171(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema334.properties, key0)) {
+      if (!func3.call(schema356.properties, key0)) {
         const err12 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planYear", "county", "countyName", "state", "needsZipCode", "subsidy", "people", "familyTier", "items", "total", "picks", "leftOut", "leftOutTotal", "facets", "careYears", "defaultPrices", "renewal", "previousPlans", "assumptions", "disclaimer"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err12];
@@ -23594,8 +25318,8 @@ function validate1171(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.subsidy !== undefined && func3.call(data, "subsidy")) {
-      if (!validate174(data.subsidy, { instancePath: instancePath + "/subsidy", parentData: data, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate174.errors : append(vErrors, validate174.errors);
+      if (!validate190(data.subsidy, { instancePath: instancePath + "/subsidy", parentData: data, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate190.errors : append(vErrors, validate190.errors);
         errors = vErrors.length;
       }
     }
@@ -23647,7 +25371,7 @@ function validate1171(data, { instancePath = "", parentData, parentDataProperty,
                 errors++;
               }
               if (!(data8 === "none" || data8 === "medicaid" || data8 === "medicaid-or-chip" || data8 === "medicare" || data8 === "state-program")) {
-                const err26 = { instancePath: instancePath + "/people/" + i0 + "/program", schemaPath: "#/$defs/Program/enum", keyword: "enum", params: { allowedValues: schema290.enum }, message: "must be equal to one of the allowed values" };
+                const err26 = { instancePath: instancePath + "/people/" + i0 + "/program", schemaPath: "#/$defs/Program/enum", keyword: "enum", params: { allowedValues: schema304.enum }, message: "must be equal to one of the allowed values" };
                 if (vErrors === null) {
                   vErrors = [err26];
                 } else {
@@ -23703,8 +25427,8 @@ function validate1171(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data11)) {
         const len1 = data11.length;
         for (let i1 = 0;i1 < len1; i1++) {
-          if (!validate176(data11[i1], { instancePath: instancePath + "/items/" + i1, parentData: data11, parentDataProperty: i1, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate176.errors : append(vErrors, validate176.errors);
+          if (!validate192(data11[i1], { instancePath: instancePath + "/items/" + i1, parentData: data11, parentDataProperty: i1, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate192.errors : append(vErrors, validate192.errors);
             errors = vErrors.length;
           }
         }
@@ -23818,7 +25542,7 @@ function validate1171(data, { instancePath = "", parentData, parentDataProperty,
                       errors++;
                     }
                     if (!(data17 === "yearlyCost" || data17 === "netPremium" || data17 === "worstCase")) {
-                      const err39 = { instancePath: instancePath + "/picks/" + i2 + "/lowest/" + i3, schemaPath: "#/properties/picks/else/items/properties/lowest/items/enum", keyword: "enum", params: { allowedValues: schema334.properties.picks.else.items.properties.lowest.items.enum }, message: "must be equal to one of the allowed values" };
+                      const err39 = { instancePath: instancePath + "/picks/" + i2 + "/lowest/" + i3, schemaPath: "#/properties/picks/else/items/properties/lowest/items/enum", keyword: "enum", params: { allowedValues: schema356.properties.picks.else.items.properties.lowest.items.enum }, message: "must be equal to one of the allowed values" };
                       if (vErrors === null) {
                         vErrors = [err39];
                       } else {
@@ -23838,8 +25562,8 @@ function validate1171(data, { instancePath = "", parentData, parentDataProperty,
                 }
               }
               if (data15.item !== undefined && func3.call(data15, "item")) {
-                if (!validate176(data15.item, { instancePath: instancePath + "/picks/" + i2 + "/item", parentData: data15, parentDataProperty: "item", rootData, dynamicAnchors })) {
-                  vErrors = vErrors === null ? validate176.errors : append(vErrors, validate176.errors);
+                if (!validate192(data15.item, { instancePath: instancePath + "/picks/" + i2 + "/item", parentData: data15, parentDataProperty: "item", rootData, dynamicAnchors })) {
+                  vErrors = vErrors === null ? validate192.errors : append(vErrors, validate192.errors);
                   errors = vErrors.length;
                 }
               }
@@ -23992,7 +25716,7 @@ function validate1171(data, { instancePath = "", parentData, parentDataProperty,
                   errors++;
                 }
                 if (!(data24 === "needs-zip-code" || data24 === "unknown-rate" || data24 === "no-family-tier" || data24 === "missing-variant")) {
-                  const err53 = { instancePath: instancePath + "/leftOut/" + i4 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/enum", keyword: "enum", params: { allowedValues: schema334.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" };
+                  const err53 = { instancePath: instancePath + "/leftOut/" + i4 + "/reason", schemaPath: "#/properties/leftOut/else/items/properties/reason/enum", keyword: "enum", params: { allowedValues: schema356.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" };
                   if (vErrors === null) {
                     vErrors = [err53];
                   } else {
@@ -24751,8 +26475,8 @@ function validate1171(data, { instancePath = "", parentData, parentDataProperty,
               if (Array.isArray(data47)) {
                 const len10 = data47.length;
                 for (let i10 = 0;i10 < len10; i10++) {
-                  if (!validate148(data47[i10], { instancePath: instancePath + "/careYears/" + i9 + "/care/" + i10, parentData: data47, parentDataProperty: i10, rootData, dynamicAnchors })) {
-                    vErrors = vErrors === null ? validate148.errors : append(vErrors, validate148.errors);
+                  if (!validate155(data47[i10], { instancePath: instancePath + "/careYears/" + i9 + "/care/" + i10, parentData: data47, parentDataProperty: i10, rootData, dynamicAnchors })) {
+                    vErrors = vErrors === null ? validate155.errors : append(vErrors, validate155.errors);
                     errors = vErrors.length;
                   }
                 }
@@ -24896,8 +26620,8 @@ function validate1171(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.renewal !== undefined && func3.call(data, "renewal")) {
-      if (!validate183(data.renewal, { instancePath: instancePath + "/renewal", parentData: data, parentDataProperty: "renewal", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate183.errors : append(vErrors, validate183.errors);
+      if (!validate201(data.renewal, { instancePath: instancePath + "/renewal", parentData: data, parentDataProperty: "renewal", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate201.errors : append(vErrors, validate201.errors);
         errors = vErrors.length;
       }
     }
@@ -24997,8 +26721,8 @@ function validate1171(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data61)) {
         const len13 = data61.length;
         for (let i13 = 0;i13 < len13; i13++) {
-          if (!validate136(data61[i13], { instancePath: instancePath + "/assumptions/" + i13, parentData: data61, parentDataProperty: i13, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate136.errors : append(vErrors, validate136.errors);
+          if (!validate143(data61[i13], { instancePath: instancePath + "/assumptions/" + i13, parentData: data61, parentDataProperty: i13, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate143.errors : append(vErrors, validate143.errors);
             errors = vErrors.length;
           }
         }
@@ -25032,24 +26756,163 @@ function validate1171(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1171.errors = vErrors;
+  validate1200.errors = vErrors;
   return errors === 0;
 }
-function validate1170(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1199(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1171(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1171.errors : append(vErrors, validate1171.errors);
+  if (!validate1200(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1200.errors : append(vErrors, validate1200.errors);
     errors = vErrors.length;
   }
-  validate1170.errors = vErrors;
+  validate1199.errors = vErrors;
   return errors === 0;
 }
-var checkQuoteRequest = validate1179;
-var schema285 = { type: "object", additionalProperties: false, required: ["people"], properties: { planYear: { type: "integer", minimum: 1900, maximum: 2999 }, effectiveDate: { $ref: "#/$defs/Day" }, county: { $ref: "#/$defs/County" }, zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, org: { $ref: "#/$defs/Org" }, income: { type: "number", minimum: 0, maximum: 1e8 }, householdSize: { type: "integer", minimum: 1, maximum: 50 }, people: { type: "array", minItems: 1, maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/QuotePerson" } } }, benchmark: { $ref: "#/$defs/MonthlyPrice" }, credit: { $ref: "#/$defs/MonthlyPrice" }, currentPlan: { $ref: "#/$defs/ObjectId" }, previousIncome: { type: "number", minimum: 0, maximum: 1e8 }, hasCatastrophicExemption: { type: "boolean" }, coverage: { type: "string", enum: ["medical", "dental"] }, market: { type: "string", enum: ["individual", "small-group"] }, exchange: { type: "string", enum: ["on", "off", "any"] }, filter: { $ref: "#/$defs/QuoteFilter" }, services: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ServiceCode" } } }, sort: { type: "string", enum: ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit"] }, offset: { type: "integer", minimum: 0, maximum: 1e5 }, limit: { type: "integer", minimum: 0, maximum: 200 }, include: { type: "array", maxItems: 4, if: { minItems: 5 }, else: { items: { type: "string", enum: ["facets", "careYears", "previousPlans", "picks"] } } } } };
-var schema289 = { type: "object", additionalProperties: false, required: ["age"], properties: { age: { type: "integer", minimum: 0, maximum: 120 }, needsCoverage: { type: "boolean" }, isCreditEligible: { type: "boolean" }, isPregnant: { type: "boolean" }, usesTobacco: { type: "boolean" }, isTribalMember: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] }, program: { $ref: "#/$defs/Program" }, careYear: { $ref: "#/$defs/CareYearName" }, care: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { $ref: "#/$defs/Care" } } } } };
-var schema291 = { type: "string", enum: ["low", "medium", "high", "diabetes", "birth"] };
-function validate147(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkQuoteRequest = validate1208;
+var schema299 = { type: "object", additionalProperties: false, required: ["people"], properties: { planYear: { type: "integer", minimum: 1900, maximum: 2999 }, effectiveDate: { $ref: "#/$defs/Day" }, county: { $ref: "#/$defs/County" }, zipCode: { type: "string", minLength: 5, maxLength: 5, pattern: "^[0-9]{5}$" }, org: { $ref: "#/$defs/Org" }, income: { type: "number", minimum: 0, maximum: 1e8 }, householdSize: { type: "integer", minimum: 1, maximum: 50 }, people: { type: "array", minItems: 1, maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/QuotePerson" } } }, benchmark: { $ref: "#/$defs/MonthlyPrice" }, credit: { $ref: "#/$defs/MonthlyPrice" }, currentPlan: { $ref: "#/$defs/ObjectId" }, previousIncome: { type: "number", minimum: 0, maximum: 1e8 }, hasCatastrophicExemption: { type: "boolean" }, coverage: { type: "string", enum: ["medical", "dental"] }, market: { type: "string", enum: ["individual", "small-group"] }, exchange: { type: "string", enum: ["on", "off", "any"] }, filter: { $ref: "#/$defs/QuoteFilter" }, services: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { $ref: "#/$defs/ServiceCode" } } }, sort: { type: "string", enum: ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit"] }, offset: { type: "integer", minimum: 0, maximum: 1e5 }, limit: { type: "integer", minimum: 0, maximum: 200 }, include: { type: "array", maxItems: 4, if: { minItems: 5 }, else: { items: { type: "string", enum: ["facets", "careYears", "previousPlans", "picks"] } } } } };
+var schema303 = { type: "object", additionalProperties: false, required: ["age"], properties: { age: { type: "integer", minimum: 0, maximum: 120 }, needsCoverage: { type: "boolean" }, isCreditEligible: { type: "boolean" }, isPregnant: { type: "boolean" }, usesTobacco: { type: "boolean" }, isTribalMember: { type: "boolean" }, relationship: { type: "string", enum: ["self", "spouse", "dependent"] }, program: { $ref: "#/$defs/Program" }, careYear: { $ref: "#/$defs/CareYearName" }, care: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { $ref: "#/$defs/Care" } } }, drugs: { type: "array", maxItems: 30, if: { minItems: 31 }, else: { items: { $ref: "#/$defs/Prescription" } } } } };
+var schema305 = { type: "string", enum: ["low", "medium", "high", "diabetes", "birth"] };
+function validate157(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.rxcui === undefined || !func3.call(data, "rxcui")) {
+      const err0 = { instancePath, schemaPath: "#/required", keyword: "required", params: { missingProperty: "rxcui" }, message: "must have required property '" + "rxcui" + "'" };
+      if (vErrors === null) {
+        vErrors = [err0];
+      } else {
+        vErrors.push(err0);
+      }
+      errors++;
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "rxcui" || key0 === "fills" || key0 === "price")) {
+        const err1 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["rxcui", "fills", "price"] }, message: "must NOT have additional properties" };
+        if (vErrors === null) {
+          vErrors = [err1];
+        } else {
+          vErrors.push(err1);
+        }
+        errors++;
+      }
+    }
+    if (data.rxcui !== undefined && func3.call(data, "rxcui")) {
+      let data0 = data.rxcui;
+      if (typeof data0 === "string") {
+        if (data0.length > 8 && func0(data0) > 8) {
+          const err2 = { instancePath: instancePath + "/rxcui", schemaPath: "#/$defs/Rxcui/maxLength", keyword: "maxLength", params: { limit: 8 }, message: "must NOT have more than 8 characters" };
+          if (vErrors === null) {
+            vErrors = [err2];
+          } else {
+            vErrors.push(err2);
+          }
+          errors++;
+        }
+        if (data0.length < 2 && func0(data0) < 1) {
+          const err3 = { instancePath: instancePath + "/rxcui", schemaPath: "#/$defs/Rxcui/minLength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" };
+          if (vErrors === null) {
+            vErrors = [err3];
+          } else {
+            vErrors.push(err3);
+          }
+          errors++;
+        }
+        if (!pattern113.test(data0)) {
+          const err4 = { instancePath: instancePath + "/rxcui", schemaPath: "#/$defs/Rxcui/pattern", keyword: "pattern", params: { pattern: "^[1-9][0-9]*$" }, message: 'must match pattern "' + "^[1-9][0-9]*$" + '"' };
+          if (vErrors === null) {
+            vErrors = [err4];
+          } else {
+            vErrors.push(err4);
+          }
+          errors++;
+        }
+      } else {
+        const err5 = { instancePath: instancePath + "/rxcui", schemaPath: "#/$defs/Rxcui/type", keyword: "type", params: { type: "string" }, message: "must be string" };
+        if (vErrors === null) {
+          vErrors = [err5];
+        } else {
+          vErrors.push(err5);
+        }
+        errors++;
+      }
+    }
+    if (data.fills !== undefined && func3.call(data, "fills")) {
+      let data1 = data.fills;
+      if (!(typeof data1 == "number" && (!(data1 % 1) && !isNaN(data1)) && isFinite(data1))) {
+        const err6 = { instancePath: instancePath + "/fills", schemaPath: "#/properties/fills/type", keyword: "type", params: { type: "integer" }, message: "must be integer" };
+        if (vErrors === null) {
+          vErrors = [err6];
+        } else {
+          vErrors.push(err6);
+        }
+        errors++;
+      }
+      if (typeof data1 == "number" && isFinite(data1)) {
+        if (data1 > 1000 || isNaN(data1)) {
+          const err7 = { instancePath: instancePath + "/fills", schemaPath: "#/properties/fills/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1000 }, message: "must be <= 1000" };
+          if (vErrors === null) {
+            vErrors = [err7];
+          } else {
+            vErrors.push(err7);
+          }
+          errors++;
+        }
+        if (data1 < 0 || isNaN(data1)) {
+          const err8 = { instancePath: instancePath + "/fills", schemaPath: "#/properties/fills/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err8];
+          } else {
+            vErrors.push(err8);
+          }
+          errors++;
+        }
+      }
+    }
+    if (data.price !== undefined && func3.call(data, "price")) {
+      let data2 = data.price;
+      if (typeof data2 == "number" && isFinite(data2)) {
+        if (data2 > 1e7 || isNaN(data2)) {
+          const err9 = { instancePath: instancePath + "/price", schemaPath: "#/properties/price/maximum", keyword: "maximum", params: { comparison: "<=", limit: 1e7 }, message: "must be <= 10000000" };
+          if (vErrors === null) {
+            vErrors = [err9];
+          } else {
+            vErrors.push(err9);
+          }
+          errors++;
+        }
+        if (data2 < 0 || isNaN(data2)) {
+          const err10 = { instancePath: instancePath + "/price", schemaPath: "#/properties/price/minimum", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" };
+          if (vErrors === null) {
+            vErrors = [err10];
+          } else {
+            vErrors.push(err10);
+          }
+          errors++;
+        }
+      } else {
+        const err11 = { instancePath: instancePath + "/price", schemaPath: "#/properties/price/type", keyword: "type", params: { type: "number" }, message: "must be number" };
+        if (vErrors === null) {
+          vErrors = [err11];
+        } else {
+          vErrors.push(err11);
+        }
+        errors++;
+      }
+    }
+  } else {
+    const err12 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    if (vErrors === null) {
+      vErrors = [err12];
+    } else {
+      vErrors.push(err12);
+    }
+    errors++;
+  }
+  validate157.errors = vErrors;
+  return errors === 0;
+}
+function validate154(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -25063,8 +26926,8 @@ function validate147(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema289.properties, key0)) {
-        const err1 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["age", "needsCoverage", "isCreditEligible", "isPregnant", "usesTobacco", "isTribalMember", "relationship", "program", "careYear", "care"] }, message: "must NOT have additional properties" };
+      if (!func3.call(schema303.properties, key0)) {
+        const err1 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["age", "needsCoverage", "isCreditEligible", "isPregnant", "usesTobacco", "isTribalMember", "relationship", "program", "careYear", "care", "drugs"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err1];
         } else {
@@ -25172,7 +27035,7 @@ function validate147(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data6 === "self" || data6 === "spouse" || data6 === "dependent")) {
-        const err11 = { instancePath: instancePath + "/relationship", schemaPath: "#/properties/relationship/enum", keyword: "enum", params: { allowedValues: schema289.properties.relationship.enum }, message: "must be equal to one of the allowed values" };
+        const err11 = { instancePath: instancePath + "/relationship", schemaPath: "#/properties/relationship/enum", keyword: "enum", params: { allowedValues: schema303.properties.relationship.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -25193,7 +27056,7 @@ function validate147(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data7 === "none" || data7 === "medicaid" || data7 === "medicaid-or-chip" || data7 === "medicare" || data7 === "state-program")) {
-        const err13 = { instancePath: instancePath + "/program", schemaPath: "#/$defs/Program/enum", keyword: "enum", params: { allowedValues: schema290.enum }, message: "must be equal to one of the allowed values" };
+        const err13 = { instancePath: instancePath + "/program", schemaPath: "#/$defs/Program/enum", keyword: "enum", params: { allowedValues: schema304.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -25214,7 +27077,7 @@ function validate147(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data8 === "low" || data8 === "medium" || data8 === "high" || data8 === "diabetes" || data8 === "birth")) {
-        const err15 = { instancePath: instancePath + "/careYear", schemaPath: "#/$defs/CareYearName/enum", keyword: "enum", params: { allowedValues: schema291.enum }, message: "must be equal to one of the allowed values" };
+        const err15 = { instancePath: instancePath + "/careYear", schemaPath: "#/$defs/CareYearName/enum", keyword: "enum", params: { allowedValues: schema305.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err15];
         } else {
@@ -25253,8 +27116,8 @@ function validate147(data, { instancePath = "", parentData, parentDataProperty, 
         if (Array.isArray(data9)) {
           const len0 = data9.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate148(data9[i0], { instancePath: instancePath + "/care/" + i0, parentData: data9, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate148.errors : append(vErrors, validate148.errors);
+            if (!validate155(data9[i0], { instancePath: instancePath + "/care/" + i0, parentData: data9, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate155.errors : append(vErrors, validate155.errors);
               errors = vErrors.length;
             }
           }
@@ -25291,19 +27154,87 @@ function validate147(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
     }
+    if (data.drugs !== undefined && func3.call(data, "drugs")) {
+      let data11 = data.drugs;
+      const _errs30 = errors;
+      let valid6 = true;
+      const _errs31 = errors;
+      if (Array.isArray(data11)) {
+        if (data11.length < 31) {
+          const err20 = {};
+          if (vErrors === null) {
+            vErrors = [err20];
+          } else {
+            vErrors.push(err20);
+          }
+          errors++;
+        }
+      }
+      var _valid1 = _errs31 === errors;
+      errors = _errs30;
+      if (vErrors !== null) {
+        if (_errs30) {
+          vErrors.length = _errs30;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid1) {
+        const _errs32 = errors;
+        if (Array.isArray(data11)) {
+          const len1 = data11.length;
+          for (let i1 = 0;i1 < len1; i1++) {
+            if (!validate157(data11[i1], { instancePath: instancePath + "/drugs/" + i1, parentData: data11, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate157.errors : append(vErrors, validate157.errors);
+              errors = vErrors.length;
+            }
+          }
+        }
+        var _valid1 = _errs32 === errors;
+        valid6 = _valid1;
+      }
+      if (!valid6) {
+        const err21 = { instancePath: instancePath + "/drugs", schemaPath: "#/properties/drugs/if", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' };
+        if (vErrors === null) {
+          vErrors = [err21];
+        } else {
+          vErrors.push(err21);
+        }
+        errors++;
+      }
+      if (Array.isArray(data11)) {
+        if (data11.length > 30) {
+          const err22 = { instancePath: instancePath + "/drugs", schemaPath: "#/properties/drugs/maxItems", keyword: "maxItems", params: { limit: 30 }, message: "must NOT have more than 30 items" };
+          if (vErrors === null) {
+            vErrors = [err22];
+          } else {
+            vErrors.push(err22);
+          }
+          errors++;
+        }
+      } else {
+        const err23 = { instancePath: instancePath + "/drugs", schemaPath: "#/properties/drugs/type", keyword: "type", params: { type: "array" }, message: "must be array" };
+        if (vErrors === null) {
+          vErrors = [err23];
+        } else {
+          vErrors.push(err23);
+        }
+        errors++;
+      }
+    }
   } else {
-    const err20 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
+    const err24 = { instancePath, schemaPath: "#/type", keyword: "type", params: { type: "object" }, message: "must be object" };
     if (vErrors === null) {
-      vErrors = [err20];
+      vErrors = [err24];
     } else {
-      vErrors.push(err20);
+      vErrors.push(err24);
     }
     errors++;
   }
-  validate147.errors = vErrors;
+  validate154.errors = vErrors;
   return errors === 0;
 }
-function validate1180(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1209(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -25317,7 +27248,7 @@ function validate1180(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema285.properties, key0)) {
+      if (!func3.call(schema299.properties, key0)) {
         const err1 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planYear", "effectiveDate", "county", "zipCode", "org", "income", "householdSize", "people", "benchmark", "credit", "currentPlan", "previousIncome", "hasCatastrophicExemption", "coverage", "market", "exchange", "filter", "services", "sort", "offset", "limit", "include"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err1];
@@ -25594,8 +27525,8 @@ function validate1180(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data7)) {
           const len0 = data7.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate147(data7[i0], { instancePath: instancePath + "/people/" + i0, parentData: data7, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate147.errors : append(vErrors, validate147.errors);
+            if (!validate154(data7[i0], { instancePath: instancePath + "/people/" + i0, parentData: data7, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate154.errors : append(vErrors, validate154.errors);
               errors = vErrors.length;
             }
           }
@@ -25797,7 +27728,7 @@ function validate1180(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data14 === "medical" || data14 === "dental")) {
-        const err45 = { instancePath: instancePath + "/coverage", schemaPath: "#/properties/coverage/enum", keyword: "enum", params: { allowedValues: schema285.properties.coverage.enum }, message: "must be equal to one of the allowed values" };
+        const err45 = { instancePath: instancePath + "/coverage", schemaPath: "#/properties/coverage/enum", keyword: "enum", params: { allowedValues: schema299.properties.coverage.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err45];
         } else {
@@ -25818,7 +27749,7 @@ function validate1180(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data15 === "individual" || data15 === "small-group")) {
-        const err47 = { instancePath: instancePath + "/market", schemaPath: "#/properties/market/enum", keyword: "enum", params: { allowedValues: schema285.properties.market.enum }, message: "must be equal to one of the allowed values" };
+        const err47 = { instancePath: instancePath + "/market", schemaPath: "#/properties/market/enum", keyword: "enum", params: { allowedValues: schema299.properties.market.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err47];
         } else {
@@ -25839,7 +27770,7 @@ function validate1180(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data16 === "on" || data16 === "off" || data16 === "any")) {
-        const err49 = { instancePath: instancePath + "/exchange", schemaPath: "#/properties/exchange/enum", keyword: "enum", params: { allowedValues: schema285.properties.exchange.enum }, message: "must be equal to one of the allowed values" };
+        const err49 = { instancePath: instancePath + "/exchange", schemaPath: "#/properties/exchange/enum", keyword: "enum", params: { allowedValues: schema299.properties.exchange.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err49];
         } else {
@@ -25849,8 +27780,8 @@ function validate1180(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate151(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate151.errors : append(vErrors, validate151.errors);
+      if (!validate160(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate160.errors : append(vErrors, validate160.errors);
         errors = vErrors.length;
       }
     }
@@ -25959,7 +27890,7 @@ function validate1180(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data20 === "netPremium" || data20 === "premium" || data20 === "yearlyCost" || data20 === "worstCase" || data20 === "deductible" || data20 === "outOfPocketLimit")) {
-        const err58 = { instancePath: instancePath + "/sort", schemaPath: "#/properties/sort/enum", keyword: "enum", params: { allowedValues: schema285.properties.sort.enum }, message: "must be equal to one of the allowed values" };
+        const err58 = { instancePath: instancePath + "/sort", schemaPath: "#/properties/sort/enum", keyword: "enum", params: { allowedValues: schema299.properties.sort.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err58];
         } else {
@@ -26073,7 +28004,7 @@ function validate1180(data, { instancePath = "", parentData, parentDataProperty,
               errors++;
             }
             if (!(data24 === "facets" || data24 === "careYears" || data24 === "previousPlans" || data24 === "picks")) {
-              const err67 = { instancePath: instancePath + "/include/" + i2, schemaPath: "#/properties/include/else/items/enum", keyword: "enum", params: { allowedValues: schema285.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" };
+              const err67 = { instancePath: instancePath + "/include/" + i2, schemaPath: "#/properties/include/else/items/enum", keyword: "enum", params: { allowedValues: schema299.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" };
               if (vErrors === null) {
                 vErrors = [err67];
               } else {
@@ -26124,22 +28055,22 @@ function validate1180(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1180.errors = vErrors;
+  validate1209.errors = vErrors;
   return errors === 0;
 }
-function validate1179(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1208(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1180(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1180.errors : append(vErrors, validate1180.errors);
+  if (!validate1209(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1209.errors : append(vErrors, validate1209.errors);
     errors = vErrors.length;
   }
-  validate1179.errors = vErrors;
+  validate1208.errors = vErrors;
   return errors === 0;
 }
-var checkRebuild = validate1184;
-var schema584 = { type: "object", additionalProperties: false, required: ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, generation: { type: "string" }, mapping: { type: "string" }, startedBy: { $ref: "#/$defs/Actor" }, requestedAt: { type: "string", format: "date-time" }, beganAt: { type: "string", format: "date-time" }, endedAt: { type: "string", format: "date-time" }, outcome: { type: "string", enum: ["finished", "failed", "abandoned"] }, reason: { type: "string" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejections: { type: "object", additionalProperties: false, required: ["count", "isComplete", "items"], properties: { count: { type: "integer", minimum: 0 }, isComplete: { type: "boolean" }, items: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "revision", "reason"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, reason: { type: "string" } } } } } } } } };
-function validate1185(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRebuild = validate1213;
+var schema612 = { type: "object", additionalProperties: false, required: ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], properties: { rebuildId: { $ref: "#/$defs/RebuildId" }, state: { $ref: "#/$defs/RebuildState" }, generation: { type: "string" }, mapping: { type: "string" }, startedBy: { $ref: "#/$defs/Actor" }, requestedAt: { type: "string", format: "date-time" }, beganAt: { type: "string", format: "date-time" }, endedAt: { type: "string", format: "date-time" }, outcome: { type: "string", enum: ["finished", "failed", "abandoned"] }, reason: { type: "string" }, plans: { $ref: "#/$defs/RebuildProgress" }, rejections: { type: "object", additionalProperties: false, required: ["count", "isComplete", "items"], properties: { count: { type: "integer", minimum: 0 }, isComplete: { type: "boolean" }, items: { type: "array", maxItems: 100, if: { minItems: 101 }, else: { items: { type: "object", additionalProperties: false, required: ["objectId", "revision", "reason"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, reason: { type: "string" } } } } } } } } };
+function validate1214(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -26207,7 +28138,7 @@ function validate1185(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema584.properties, key0)) {
+      if (!func3.call(schema612.properties, key0)) {
         const err7 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["rebuildId", "state", "generation", "mapping", "startedBy", "requestedAt", "beganAt", "endedAt", "outcome", "reason", "plans", "rejections"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err7];
@@ -26220,7 +28151,7 @@ function validate1185(data, { instancePath = "", parentData, parentDataProperty,
     if (data.rebuildId !== undefined && func3.call(data, "rebuildId")) {
       let data0 = data.rebuildId;
       if (typeof data0 === "string") {
-        if (!pattern156.test(data0)) {
+        if (!pattern168.test(data0)) {
           const err8 = { instancePath: instancePath + "/rebuildId", schemaPath: "#/$defs/RebuildId/pattern", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' };
           if (vErrors === null) {
             vErrors = [err8];
@@ -26251,7 +28182,7 @@ function validate1185(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "wanted" || data1 === "filling" || data1 === "auditing" || data1 === "swapping" || data1 === "abandoning" || data1 === "ended")) {
-        const err11 = { instancePath: instancePath + "/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema575.enum }, message: "must be equal to one of the allowed values" };
+        const err11 = { instancePath: instancePath + "/state", schemaPath: "#/$defs/RebuildState/enum", keyword: "enum", params: { allowedValues: schema603.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -26371,7 +28302,7 @@ function validate1185(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data8 === "finished" || data8 === "failed" || data8 === "abandoned")) {
-        const err22 = { instancePath: instancePath + "/outcome", schemaPath: "#/properties/outcome/enum", keyword: "enum", params: { allowedValues: schema584.properties.outcome.enum }, message: "must be equal to one of the allowed values" };
+        const err22 = { instancePath: instancePath + "/outcome", schemaPath: "#/properties/outcome/enum", keyword: "enum", params: { allowedValues: schema612.properties.outcome.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err22];
         } else {
@@ -26769,25 +28700,25 @@ function validate1185(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1185.errors = vErrors;
+  validate1214.errors = vErrors;
   return errors === 0;
 }
-function validate1184(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1213(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1185(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1185.errors : append(vErrors, validate1185.errors);
+  if (!validate1214(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1214.errors : append(vErrors, validate1214.errors);
     errors = vErrors.length;
   }
-  validate1184.errors = vErrors;
+  validate1213.errors = vErrors;
   return errors === 0;
 }
-var checkRebuildId = validate1187;
-function validate1187(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRebuildId = validate1216;
+function validate1216(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern156.test(data)) {
+    if (!pattern168.test(data)) {
       const err0 = { instancePath, schemaPath: "components#/$defs/RebuildId/pattern", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' };
       if (vErrors === null) {
         vErrors = [err0];
@@ -26805,11 +28736,11 @@ function validate1187(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1187.errors = vErrors;
+  validate1216.errors = vErrors;
   return errors === 0;
 }
-var checkRedriveCount = validate1188;
-function validate1188(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRedriveCount = validate1217;
+function validate1217(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -26865,11 +28796,11 @@ function validate1188(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1188.errors = vErrors;
+  validate1217.errors = vErrors;
   return errors === 0;
 }
-var checkRetryAfter = validate1077;
-function validate1077(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRetryAfter = validate1100;
+function validate1100(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -26892,12 +28823,12 @@ function validate1077(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1077.errors = vErrors;
+  validate1100.errors = vErrors;
   return errors === 0;
 }
-var checkRevision = validate1189;
-var schema533 = { type: "string", enum: ["create", "replace", "patch", "delete", "repair"] };
-function validate1190(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevision = validate1218;
+var schema561 = { type: "string", enum: ["create", "replace", "patch", "delete", "repair"] };
+function validate1219(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -27010,7 +28941,7 @@ function validate1190(data, { instancePath = "", parentData, parentDataProperty,
         errors++;
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        const err11 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema533.enum }, message: "must be equal to one of the allowed values" };
+        const err11 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema561.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -27177,21 +29108,21 @@ function validate1190(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1190.errors = vErrors;
+  validate1219.errors = vErrors;
   return errors === 0;
 }
-function validate1189(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1218(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1190(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1190.errors : append(vErrors, validate1190.errors);
+  if (!validate1219(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1219.errors : append(vErrors, validate1219.errors);
     errors = vErrors.length;
   }
-  validate1189.errors = vErrors;
+  validate1218.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionNumber = validate1193;
-function validate1193(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionNumber = validate1222;
+function validate1222(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -27223,11 +29154,11 @@ function validate1193(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1193.errors = vErrors;
+  validate1222.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionPage = validate1194;
-function validate251(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionPage = validate1223;
+function validate274(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -27331,7 +29262,7 @@ function validate251(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        const err10 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema533.enum }, message: "must be equal to one of the allowed values" };
+        const err10 = { instancePath: instancePath + "/operation", schemaPath: "#/$defs/RevisionOperation/enum", keyword: "enum", params: { allowedValues: schema561.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err10];
         } else {
@@ -27439,10 +29370,10 @@ function validate251(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate251.errors = vErrors;
+  validate274.errors = vErrors;
   return errors === 0;
 }
-function validate1195(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1224(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -27496,8 +29427,8 @@ function validate1195(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate251(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate251.errors : append(vErrors, validate251.errors);
+            if (!validate274(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate274.errors : append(vErrors, validate274.errors);
               errors = vErrors.length;
             }
           }
@@ -27554,24 +29485,24 @@ function validate1195(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1195.errors = vErrors;
+  validate1224.errors = vErrors;
   return errors === 0;
 }
-function validate1194(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1223(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1195(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1195.errors : append(vErrors, validate1195.errors);
+  if (!validate1224(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1224.errors : append(vErrors, validate1224.errors);
     errors = vErrors.length;
   }
-  validate1194.errors = vErrors;
+  validate1223.errors = vErrors;
   return errors === 0;
 }
-var checkSearchRequest = validate1198;
-var schema647 = { type: "object", additionalProperties: false, properties: { query: { $ref: "#/$defs/SearchQuery" }, size: { type: "integer", minimum: 0, maximum: 100 }, sort: { $ref: "#/$defs/SearchSort" }, aggs: { $ref: "#/$defs/SearchAggregations" }, highlight: { $ref: "#/$defs/SearchHighlight" }, _source: { $ref: "#/$defs/SearchSource" }, track_total_hits: { anyOf: [{ title: "a boolean", type: "boolean" }, { title: "an integer from 1 to 100000", type: "integer", minimum: 1, maximum: 1e5 }] }, paged: { type: "boolean" }, cursor: { type: "string", minLength: 1, maxLength: 32768 } } };
-var schema648 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { match: { $ref: "#/$defs/MatchClause" }, match_phrase: { $ref: "#/$defs/MatchPhraseClause" }, multi_match: { $ref: "#/$defs/MultiMatchClause" }, term: { $ref: "#/$defs/TermClause" }, terms: { $ref: "#/$defs/TermsClause" }, range: { $ref: "#/$defs/RangeClause" }, exists: { $ref: "#/$defs/ExistsClause" }, prefix: { $ref: "#/$defs/PrefixClause" }, ids: { $ref: "#/$defs/IdsClause" }, bool: { $ref: "#/$defs/BoolClause" }, has_child: { $ref: "#/$defs/HasChildClause" }, has_parent: { $ref: "#/$defs/HasParentClause" }, parent_id: { $ref: "#/$defs/ParentIdClause" }, match_all: { $ref: "#/$defs/MatchAllClause" } } };
-var schema649 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/MatchWhole" }, planId: { $ref: "#/$defs/MatchWhole" }, _org: { $ref: "#/$defs/MatchWhole" }, objectId: { $ref: "#/$defs/MatchWhole" }, objectType: { $ref: "#/$defs/MatchWhole" }, planType: { $ref: "#/$defs/MatchWhole" }, creationDate: { $ref: "#/$defs/MatchDate" }, planName: { $ref: "#/$defs/MatchWords" }, "planName.keyword": { $ref: "#/$defs/MatchWhole" }, issuer: { $ref: "#/$defs/MatchWhole" }, planYear: { $ref: "#/$defs/MatchNumber" }, validFrom: { $ref: "#/$defs/MatchDate" }, validTo: { $ref: "#/$defs/MatchDate" }, state: { $ref: "#/$defs/MatchWhole" }, market: { $ref: "#/$defs/MatchWhole" }, metalLevel: { $ref: "#/$defs/MatchWhole" }, birthCost: { $ref: "#/$defs/MatchNumber" }, diabetesCost: { $ref: "#/$defs/MatchNumber" }, fractureCost: { $ref: "#/$defs/MatchNumber" }, deductible: { $ref: "#/$defs/MatchNumber" }, copay: { $ref: "#/$defs/MatchNumber" }, familyDeductible: { $ref: "#/$defs/MatchNumber" }, drugDeductible: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductible: { $ref: "#/$defs/MatchNumber" }, outOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/MatchNumber" }, name: { $ref: "#/$defs/MatchWords" }, "name.keyword": { $ref: "#/$defs/MatchWhole" }, code: { $ref: "#/$defs/MatchWhole" }, covered: { $ref: "#/$defs/MatchFlag" }, coinsurance: { $ref: "#/$defs/MatchNumber" }, deductibleApplies: { $ref: "#/$defs/MatchWhole" } } };
-function validate322(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSearchRequest = validate1227;
+var schema675 = { type: "object", additionalProperties: false, properties: { query: { $ref: "#/$defs/SearchQuery" }, size: { type: "integer", minimum: 0, maximum: 100 }, sort: { $ref: "#/$defs/SearchSort" }, aggs: { $ref: "#/$defs/SearchAggregations" }, highlight: { $ref: "#/$defs/SearchHighlight" }, _source: { $ref: "#/$defs/SearchSource" }, track_total_hits: { anyOf: [{ title: "a boolean", type: "boolean" }, { title: "an integer from 1 to 100000", type: "integer", minimum: 1, maximum: 1e5 }] }, paged: { type: "boolean" }, cursor: { type: "string", minLength: 1, maxLength: 32768 } } };
+var schema676 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { match: { $ref: "#/$defs/MatchClause" }, match_phrase: { $ref: "#/$defs/MatchPhraseClause" }, multi_match: { $ref: "#/$defs/MultiMatchClause" }, term: { $ref: "#/$defs/TermClause" }, terms: { $ref: "#/$defs/TermsClause" }, range: { $ref: "#/$defs/RangeClause" }, exists: { $ref: "#/$defs/ExistsClause" }, prefix: { $ref: "#/$defs/PrefixClause" }, ids: { $ref: "#/$defs/IdsClause" }, bool: { $ref: "#/$defs/BoolClause" }, has_child: { $ref: "#/$defs/HasChildClause" }, has_parent: { $ref: "#/$defs/HasParentClause" }, parent_id: { $ref: "#/$defs/ParentIdClause" }, match_all: { $ref: "#/$defs/MatchAllClause" } } };
+var schema677 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/MatchWhole" }, planId: { $ref: "#/$defs/MatchWhole" }, _org: { $ref: "#/$defs/MatchWhole" }, objectId: { $ref: "#/$defs/MatchWhole" }, objectType: { $ref: "#/$defs/MatchWhole" }, planType: { $ref: "#/$defs/MatchWhole" }, creationDate: { $ref: "#/$defs/MatchDate" }, planName: { $ref: "#/$defs/MatchWords" }, "planName.keyword": { $ref: "#/$defs/MatchWhole" }, issuer: { $ref: "#/$defs/MatchWhole" }, planYear: { $ref: "#/$defs/MatchNumber" }, validFrom: { $ref: "#/$defs/MatchDate" }, validTo: { $ref: "#/$defs/MatchDate" }, state: { $ref: "#/$defs/MatchWhole" }, market: { $ref: "#/$defs/MatchWhole" }, metalLevel: { $ref: "#/$defs/MatchWhole" }, birthCost: { $ref: "#/$defs/MatchNumber" }, diabetesCost: { $ref: "#/$defs/MatchNumber" }, fractureCost: { $ref: "#/$defs/MatchNumber" }, deductible: { $ref: "#/$defs/MatchNumber" }, copay: { $ref: "#/$defs/MatchNumber" }, familyDeductible: { $ref: "#/$defs/MatchNumber" }, drugDeductible: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductible: { $ref: "#/$defs/MatchNumber" }, outOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/MatchNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/MatchNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/MatchNumber" }, name: { $ref: "#/$defs/MatchWords" }, "name.keyword": { $ref: "#/$defs/MatchWhole" }, code: { $ref: "#/$defs/MatchWhole" }, covered: { $ref: "#/$defs/MatchFlag" }, coinsurance: { $ref: "#/$defs/MatchNumber" }, deductibleApplies: { $ref: "#/$defs/MatchWhole" } } };
+function validate345(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -27675,10 +29606,10 @@ function validate322(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate322.errors = vErrors;
+  validate345.errors = vErrors;
   return errors === 0;
 }
-function validate321(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate344(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -27726,8 +29657,8 @@ function validate321(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate322(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate322.errors : append(vErrors, validate322.errors);
+  if (!validate345(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate345.errors : append(vErrors, validate345.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -27765,10 +29696,10 @@ function validate321(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate321.errors = vErrors;
+  validate344.errors = vErrors;
   return errors === 0;
 }
-function validate331(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate354(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -27944,10 +29875,10 @@ function validate331(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate331.errors = vErrors;
+  validate354.errors = vErrors;
   return errors === 0;
 }
-function validate330(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate353(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -28067,8 +29998,8 @@ function validate330(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark4 = errors;
   const _errs9 = errors;
-  if (!validate331(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate331.errors : append(vErrors, validate331.errors);
+  if (!validate354(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate354.errors : append(vErrors, validate354.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
@@ -28106,11 +30037,11 @@ function validate330(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate330.errors = vErrors;
+  validate353.errors = vErrors;
   return errors === 0;
 }
-var schema660 = { type: "object", additionalProperties: false, required: ["query"], properties: { query: { $ref: "#/$defs/SearchText" }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
-function validate335(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema688 = { type: "object", additionalProperties: false, required: ["query"], properties: { query: { $ref: "#/$defs/SearchText" }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
+function validate358(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -28186,7 +30117,7 @@ function validate335(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "or" || data1 === "and")) {
-        const err7 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema660.properties.operator.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema688.properties.operator.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -28235,10 +30166,10 @@ function validate335(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate335.errors = vErrors;
+  validate358.errors = vErrors;
   return errors === 0;
 }
-function validate334(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate357(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -28286,8 +30217,8 @@ function validate334(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate335(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate335.errors : append(vErrors, validate335.errors);
+  if (!validate358(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate358.errors : append(vErrors, validate358.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -28325,10 +30256,10 @@ function validate334(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate334.errors = vErrors;
+  validate357.errors = vErrors;
   return errors === 0;
 }
-function validate341(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate364(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -28404,10 +30335,10 @@ function validate341(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate341.errors = vErrors;
+  validate364.errors = vErrors;
   return errors === 0;
 }
-function validate340(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate363(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -28427,8 +30358,8 @@ function validate340(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate341(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate341.errors : append(vErrors, validate341.errors);
+  if (!validate364(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate364.errors : append(vErrors, validate364.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -28466,10 +30397,10 @@ function validate340(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate340.errors = vErrors;
+  validate363.errors = vErrors;
   return errors === 0;
 }
-function validate366(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate389(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -28544,10 +30475,10 @@ function validate366(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate366.errors = vErrors;
+  validate389.errors = vErrors;
   return errors === 0;
 }
-function validate365(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate388(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -28567,8 +30498,8 @@ function validate365(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate366(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate366.errors : append(vErrors, validate366.errors);
+  if (!validate389(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate389.errors : append(vErrors, validate389.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -28606,10 +30537,10 @@ function validate365(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate365.errors = vErrors;
+  validate388.errors = vErrors;
   return errors === 0;
 }
-function validate320(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate343(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -28632,7 +30563,7 @@ function validate320(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema649.properties, key0)) {
+      if (!func3.call(schema677.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -28643,212 +30574,212 @@ function validate320(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate321(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
+      if (!validate344(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate344.errors : append(vErrors, validate344.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate321(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
+      if (!validate344(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate344.errors : append(vErrors, validate344.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate321(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
+      if (!validate344(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate344.errors : append(vErrors, validate344.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate321(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
+      if (!validate344(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate344.errors : append(vErrors, validate344.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate321(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
+      if (!validate344(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate344.errors : append(vErrors, validate344.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate321(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
+      if (!validate344(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate344.errors : append(vErrors, validate344.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate330(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate330.errors : append(vErrors, validate330.errors);
+      if (!validate353(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
         errors = vErrors.length;
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate334(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate334.errors : append(vErrors, validate334.errors);
+      if (!validate357(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate357.errors : append(vErrors, validate357.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate321(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
+      if (!validate344(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate344.errors : append(vErrors, validate344.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate321(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
+      if (!validate344(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate344.errors : append(vErrors, validate344.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate340(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
+      if (!validate363(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate330(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate330.errors : append(vErrors, validate330.errors);
+      if (!validate353(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate330(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate330.errors : append(vErrors, validate330.errors);
+      if (!validate353(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate353.errors : append(vErrors, validate353.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate321(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
+      if (!validate344(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate344.errors : append(vErrors, validate344.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate321(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
+      if (!validate344(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate344.errors : append(vErrors, validate344.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate321(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
+      if (!validate344(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate344.errors : append(vErrors, validate344.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate340(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
+      if (!validate363(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate340(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
+      if (!validate363(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate340(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
+      if (!validate363(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate340(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
+      if (!validate363(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate340(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
+      if (!validate363(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate340(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
+      if (!validate363(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate340(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
+      if (!validate363(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate340(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
+      if (!validate363(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate340(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
+      if (!validate363(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate340(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
+      if (!validate363(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate340(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
+      if (!validate363(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate340(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
+      if (!validate363(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate340(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
+      if (!validate363(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
         errors = vErrors.length;
       }
     }
     if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate334(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate334.errors : append(vErrors, validate334.errors);
+      if (!validate357(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate357.errors : append(vErrors, validate357.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate321(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
+      if (!validate344(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate344.errors : append(vErrors, validate344.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate321(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
+      if (!validate344(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate344.errors : append(vErrors, validate344.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate365(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate365.errors : append(vErrors, validate365.errors);
+      if (!validate388(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate388.errors : append(vErrors, validate388.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate340(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
+      if (!validate363(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate321(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
+      if (!validate344(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate344.errors : append(vErrors, validate344.errors);
         errors = vErrors.length;
       }
     }
@@ -28861,10 +30792,10 @@ function validate320(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate320.errors = vErrors;
+  validate343.errors = vErrors;
   return errors === 0;
 }
-function validate374(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate397(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -29000,10 +30931,10 @@ function validate374(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate374.errors = vErrors;
+  validate397.errors = vErrors;
   return errors === 0;
 }
-function validate373(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate396(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -29051,8 +30982,8 @@ function validate373(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate374(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate374.errors : append(vErrors, validate374.errors);
+  if (!validate397(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate397.errors : append(vErrors, validate397.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -29090,10 +31021,10 @@ function validate373(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate373.errors = vErrors;
+  validate396.errors = vErrors;
   return errors === 0;
 }
-function validate372(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate395(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -29127,14 +31058,14 @@ function validate372(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate373(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate373.errors : append(vErrors, validate373.errors);
+      if (!validate396(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate396.errors : append(vErrors, validate396.errors);
         errors = vErrors.length;
       }
     }
     if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate373(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate373.errors : append(vErrors, validate373.errors);
+      if (!validate396(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate396.errors : append(vErrors, validate396.errors);
         errors = vErrors.length;
       }
     }
@@ -29147,12 +31078,12 @@ function validate372(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate372.errors = vErrors;
+  validate395.errors = vErrors;
   return errors === 0;
 }
-var schema674 = { type: "object", additionalProperties: false, required: ["query", "fields"], properties: { query: { $ref: "#/$defs/SearchText" }, fields: { type: "array", minItems: 1, maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/WordsField" } } }, type: { type: "string", enum: ["best_fields", "most_fields", "phrase"] }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
-var schema676 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
-function validate379(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema702 = { type: "object", additionalProperties: false, required: ["query", "fields"], properties: { query: { $ref: "#/$defs/SearchText" }, fields: { type: "array", minItems: 1, maxItems: 10, if: { minItems: 11 }, else: { items: { $ref: "#/$defs/WordsField" } } }, type: { type: "string", enum: ["best_fields", "most_fields", "phrase"] }, operator: { type: "string", enum: ["or", "and"] }, boost: { $ref: "#/$defs/Boost" } } };
+var schema704 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
+function validate402(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -29266,7 +31197,7 @@ function validate379(data, { instancePath = "", parentData, parentDataProperty, 
               errors++;
             }
             if (!(data2 === "_org" || data2 === "objectId" || data2 === "objectType" || data2 === "planType" || data2 === "planName" || data2 === "planName.keyword" || data2 === "issuer" || data2 === "state" || data2 === "market" || data2 === "metalLevel" || data2 === "name" || data2 === "name.keyword" || data2 === "code" || data2 === "deductibleApplies")) {
-              const err9 = { instancePath: instancePath + "/fields/" + i0, schemaPath: "#/$defs/WordsField/enum", keyword: "enum", params: { allowedValues: schema676.enum }, message: "must be equal to one of the allowed values" };
+              const err9 = { instancePath: instancePath + "/fields/" + i0, schemaPath: "#/$defs/WordsField/enum", keyword: "enum", params: { allowedValues: schema704.enum }, message: "must be equal to one of the allowed values" };
               if (vErrors === null) {
                 vErrors = [err9];
               } else {
@@ -29329,7 +31260,7 @@ function validate379(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data3 === "best_fields" || data3 === "most_fields" || data3 === "phrase")) {
-        const err15 = { instancePath: instancePath + "/type", schemaPath: "#/properties/type/enum", keyword: "enum", params: { allowedValues: schema674.properties.type.enum }, message: "must be equal to one of the allowed values" };
+        const err15 = { instancePath: instancePath + "/type", schemaPath: "#/properties/type/enum", keyword: "enum", params: { allowedValues: schema702.properties.type.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err15];
         } else {
@@ -29350,7 +31281,7 @@ function validate379(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data4 === "or" || data4 === "and")) {
-        const err17 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema674.properties.operator.enum }, message: "must be equal to one of the allowed values" };
+        const err17 = { instancePath: instancePath + "/operator", schemaPath: "#/properties/operator/enum", keyword: "enum", params: { allowedValues: schema702.properties.operator.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err17];
         } else {
@@ -29399,11 +31330,11 @@ function validate379(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate379.errors = vErrors;
+  validate402.errors = vErrors;
   return errors === 0;
 }
-var schema678 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermText" }, planId: { $ref: "#/$defs/TermText" }, relation: { $ref: "#/$defs/TermRelation" }, revision: { $ref: "#/$defs/TermNumber" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, creationDate: { $ref: "#/$defs/TermDate" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, planYear: { $ref: "#/$defs/TermNumber" }, validFrom: { $ref: "#/$defs/TermDate" }, validTo: { $ref: "#/$defs/TermDate" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, birthCost: { $ref: "#/$defs/TermNumber" }, diabetesCost: { $ref: "#/$defs/TermNumber" }, fractureCost: { $ref: "#/$defs/TermNumber" }, deductible: { $ref: "#/$defs/TermNumber" }, copay: { $ref: "#/$defs/TermNumber" }, familyDeductible: { $ref: "#/$defs/TermNumber" }, drugDeductible: { $ref: "#/$defs/TermNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermNumber" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, covered: { $ref: "#/$defs/TermFlag" }, coinsurance: { $ref: "#/$defs/TermNumber" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
-function validate383(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema706 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermText" }, planId: { $ref: "#/$defs/TermText" }, relation: { $ref: "#/$defs/TermRelation" }, revision: { $ref: "#/$defs/TermNumber" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, creationDate: { $ref: "#/$defs/TermDate" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, planYear: { $ref: "#/$defs/TermNumber" }, validFrom: { $ref: "#/$defs/TermDate" }, validTo: { $ref: "#/$defs/TermDate" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, birthCost: { $ref: "#/$defs/TermNumber" }, diabetesCost: { $ref: "#/$defs/TermNumber" }, fractureCost: { $ref: "#/$defs/TermNumber" }, deductible: { $ref: "#/$defs/TermNumber" }, copay: { $ref: "#/$defs/TermNumber" }, familyDeductible: { $ref: "#/$defs/TermNumber" }, drugDeductible: { $ref: "#/$defs/TermNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermNumber" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, covered: { $ref: "#/$defs/TermFlag" }, coinsurance: { $ref: "#/$defs/TermNumber" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
+function validate406(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -29507,10 +31438,10 @@ function validate383(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate383.errors = vErrors;
+  validate406.errors = vErrors;
   return errors === 0;
 }
-function validate382(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate405(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -29558,8 +31489,8 @@ function validate382(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate383(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+  if (!validate406(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate406.errors : append(vErrors, validate406.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -29597,11 +31528,11 @@ function validate382(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate382.errors = vErrors;
+  validate405.errors = vErrors;
   return errors === 0;
 }
-var schema684 = { type: "string", enum: ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-function validate388(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema712 = { type: "string", enum: ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+function validate411(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -29637,7 +31568,7 @@ function validate388(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "plan" || data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err3 = { instancePath: instancePath + "/value", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema684.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/value", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema712.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -29686,10 +31617,10 @@ function validate388(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate388.errors = vErrors;
+  validate411.errors = vErrors;
   return errors === 0;
 }
-function validate387(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate410(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -29706,7 +31637,7 @@ function validate387(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "plan" || data === "planCostShare" || data === "linkedPlanService" || data === "linkedService" || data === "planserviceCostShare" || data === "benefit" || data === "planCostShares" || data === "linkedPlanServices" || data === "planserviceCostShares" || data === "benefits")) {
-    const err1 = { instancePath, schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema684.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema712.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -29718,8 +31649,8 @@ function validate387(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs4 = errors;
-  if (!validate388(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate388.errors : append(vErrors, validate388.errors);
+  if (!validate411(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate411.errors : append(vErrors, validate411.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs4 === errors;
@@ -29757,10 +31688,10 @@ function validate387(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate387.errors = vErrors;
+  validate410.errors = vErrors;
   return errors === 0;
 }
-function validate392(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate415(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -29836,10 +31767,10 @@ function validate392(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate392.errors = vErrors;
+  validate415.errors = vErrors;
   return errors === 0;
 }
-function validate391(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate414(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -29859,8 +31790,8 @@ function validate391(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate392(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate392.errors : append(vErrors, validate392.errors);
+  if (!validate415(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate415.errors : append(vErrors, validate415.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -29898,10 +31829,10 @@ function validate391(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate391.errors = vErrors;
+  validate414.errors = vErrors;
   return errors === 0;
 }
-function validate400(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate423(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -30077,10 +32008,10 @@ function validate400(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate400.errors = vErrors;
+  validate423.errors = vErrors;
   return errors === 0;
 }
-function validate399(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate422(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -30200,8 +32131,8 @@ function validate399(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark4 = errors;
   const _errs9 = errors;
-  if (!validate400(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+  if (!validate423(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate423.errors : append(vErrors, validate423.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
@@ -30239,10 +32170,10 @@ function validate399(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate399.errors = vErrors;
+  validate422.errors = vErrors;
   return errors === 0;
 }
-function validate427(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate450(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -30317,10 +32248,10 @@ function validate427(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate427.errors = vErrors;
+  validate450.errors = vErrors;
   return errors === 0;
 }
-function validate426(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate449(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -30340,8 +32271,8 @@ function validate426(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate427(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate427.errors : append(vErrors, validate427.errors);
+  if (!validate450(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate450.errors : append(vErrors, validate450.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -30379,10 +32310,10 @@ function validate426(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate426.errors = vErrors;
+  validate449.errors = vErrors;
   return errors === 0;
 }
-function validate381(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate404(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -30405,7 +32336,7 @@ function validate381(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema678.properties, key0)) {
+      if (!func3.call(schema706.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -30416,212 +32347,212 @@ function validate381(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate382(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate382(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.relation !== undefined && func3.call(data, "relation")) {
-      if (!validate387(data.relation, { instancePath: instancePath + "/relation", parentData: data, parentDataProperty: "relation", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate387.errors : append(vErrors, validate387.errors);
+      if (!validate410(data.relation, { instancePath: instancePath + "/relation", parentData: data, parentDataProperty: "relation", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate410.errors : append(vErrors, validate410.errors);
         errors = vErrors.length;
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate391(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate414(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate414.errors : append(vErrors, validate414.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate382(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate382(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate382(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate382(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate399(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate399.errors : append(vErrors, validate399.errors);
+      if (!validate422(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate422.errors : append(vErrors, validate422.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate382(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate382(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate391(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate414(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate414.errors : append(vErrors, validate414.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate399(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate399.errors : append(vErrors, validate399.errors);
+      if (!validate422(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate422.errors : append(vErrors, validate422.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate399(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate399.errors : append(vErrors, validate399.errors);
+      if (!validate422(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate422.errors : append(vErrors, validate422.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate382(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate382(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate382(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate391(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate414(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate414.errors : append(vErrors, validate414.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate391(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate414(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate414.errors : append(vErrors, validate414.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate391(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate414(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate414.errors : append(vErrors, validate414.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate391(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate414(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate414.errors : append(vErrors, validate414.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate391(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate414(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate414.errors : append(vErrors, validate414.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate391(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate414(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate414.errors : append(vErrors, validate414.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate391(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate414(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate414.errors : append(vErrors, validate414.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate391(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate414(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate414.errors : append(vErrors, validate414.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate391(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate414(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate414.errors : append(vErrors, validate414.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate391(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate414(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate414.errors : append(vErrors, validate414.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate391(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate414(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate414.errors : append(vErrors, validate414.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate391(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate414(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate414.errors : append(vErrors, validate414.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate391(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate414(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate414.errors : append(vErrors, validate414.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate382(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate382(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate426(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+      if (!validate449(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate391(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+      if (!validate414(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate414.errors : append(vErrors, validate414.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate382(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
@@ -30634,11 +32565,11 @@ function validate381(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate381.errors = vErrors;
+  validate404.errors = vErrors;
   return errors === 0;
 }
-var schema699 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermsText" }, planId: { $ref: "#/$defs/TermsText" }, _org: { $ref: "#/$defs/TermsText" }, objectId: { $ref: "#/$defs/TermsText" }, objectType: { $ref: "#/$defs/TermsText" }, planType: { $ref: "#/$defs/TermsText" }, creationDate: { $ref: "#/$defs/TermsDate" }, "planName.keyword": { $ref: "#/$defs/TermsText" }, issuer: { $ref: "#/$defs/TermsText" }, planYear: { $ref: "#/$defs/TermsNumber" }, validFrom: { $ref: "#/$defs/TermsDate" }, validTo: { $ref: "#/$defs/TermsDate" }, state: { $ref: "#/$defs/TermsText" }, market: { $ref: "#/$defs/TermsText" }, metalLevel: { $ref: "#/$defs/TermsText" }, birthCost: { $ref: "#/$defs/TermsNumber" }, diabetesCost: { $ref: "#/$defs/TermsNumber" }, fractureCost: { $ref: "#/$defs/TermsNumber" }, deductible: { $ref: "#/$defs/TermsNumber" }, copay: { $ref: "#/$defs/TermsNumber" }, familyDeductible: { $ref: "#/$defs/TermsNumber" }, drugDeductible: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermsNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermsNumber" }, "name.keyword": { $ref: "#/$defs/TermsText" }, code: { $ref: "#/$defs/TermsText" }, coinsurance: { $ref: "#/$defs/TermsNumber" }, deductibleApplies: { $ref: "#/$defs/TermsText" } } };
-function validate434(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema727 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _id: { $ref: "#/$defs/TermsText" }, planId: { $ref: "#/$defs/TermsText" }, _org: { $ref: "#/$defs/TermsText" }, objectId: { $ref: "#/$defs/TermsText" }, objectType: { $ref: "#/$defs/TermsText" }, planType: { $ref: "#/$defs/TermsText" }, creationDate: { $ref: "#/$defs/TermsDate" }, "planName.keyword": { $ref: "#/$defs/TermsText" }, issuer: { $ref: "#/$defs/TermsText" }, planYear: { $ref: "#/$defs/TermsNumber" }, validFrom: { $ref: "#/$defs/TermsDate" }, validTo: { $ref: "#/$defs/TermsDate" }, state: { $ref: "#/$defs/TermsText" }, market: { $ref: "#/$defs/TermsText" }, metalLevel: { $ref: "#/$defs/TermsText" }, birthCost: { $ref: "#/$defs/TermsNumber" }, diabetesCost: { $ref: "#/$defs/TermsNumber" }, fractureCost: { $ref: "#/$defs/TermsNumber" }, deductible: { $ref: "#/$defs/TermsNumber" }, copay: { $ref: "#/$defs/TermsNumber" }, familyDeductible: { $ref: "#/$defs/TermsNumber" }, drugDeductible: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductible: { $ref: "#/$defs/TermsNumber" }, outOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/TermsNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/TermsNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/TermsNumber" }, "name.keyword": { $ref: "#/$defs/TermsText" }, code: { $ref: "#/$defs/TermsText" }, coinsurance: { $ref: "#/$defs/TermsNumber" }, deductibleApplies: { $ref: "#/$defs/TermsText" } } };
+function validate457(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -30749,10 +32680,10 @@ function validate434(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate434.errors = vErrors;
+  validate457.errors = vErrors;
   return errors === 0;
 }
-function validate441(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate464(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -30935,10 +32866,10 @@ function validate441(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate441.errors = vErrors;
+  validate464.errors = vErrors;
   return errors === 0;
 }
-function validate433(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate456(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -30961,7 +32892,7 @@ function validate433(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema699.properties, key0)) {
+      if (!func3.call(schema727.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -30972,56 +32903,56 @@ function validate433(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate434(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
+      if (!validate457(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate434(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
+      if (!validate457(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate434(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
+      if (!validate457(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate434(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
+      if (!validate457(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate434(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
+      if (!validate457(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate434(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
+      if (!validate457(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate441(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate441.errors : append(vErrors, validate441.errors);
+      if (!validate464(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate464.errors : append(vErrors, validate464.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate434(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
+      if (!validate457(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate434(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
+      if (!validate457(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
@@ -31109,32 +33040,32 @@ function validate433(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate441(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate441.errors : append(vErrors, validate441.errors);
+      if (!validate464(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate464.errors : append(vErrors, validate464.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate441(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate441.errors : append(vErrors, validate441.errors);
+      if (!validate464(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate464.errors : append(vErrors, validate464.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate434(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
+      if (!validate457(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate434(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
+      if (!validate457(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate434(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
+      if (!validate457(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
@@ -32218,14 +34149,14 @@ function validate433(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate434(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
+      if (!validate457(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate434(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
+      if (!validate457(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
@@ -32313,8 +34244,8 @@ function validate433(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate434(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
+      if (!validate457(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
@@ -32327,11 +34258,11 @@ function validate433(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate433.errors = vErrors;
+  validate456.errors = vErrors;
   return errors === 0;
 }
-var schema719 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { revision: { $ref: "#/$defs/RangeNumber" }, creationDate: { $ref: "#/$defs/RangeDate" }, planYear: { $ref: "#/$defs/RangeNumber" }, validFrom: { $ref: "#/$defs/RangeDate" }, validTo: { $ref: "#/$defs/RangeDate" }, birthCost: { $ref: "#/$defs/RangeNumber" }, diabetesCost: { $ref: "#/$defs/RangeNumber" }, fractureCost: { $ref: "#/$defs/RangeNumber" }, deductible: { $ref: "#/$defs/RangeNumber" }, copay: { $ref: "#/$defs/RangeNumber" }, familyDeductible: { $ref: "#/$defs/RangeNumber" }, drugDeductible: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductible: { $ref: "#/$defs/RangeNumber" }, outOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/RangeNumber" }, coinsurance: { $ref: "#/$defs/RangeNumber" } } };
-function validate455(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema747 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { revision: { $ref: "#/$defs/RangeNumber" }, creationDate: { $ref: "#/$defs/RangeDate" }, planYear: { $ref: "#/$defs/RangeNumber" }, validFrom: { $ref: "#/$defs/RangeDate" }, validTo: { $ref: "#/$defs/RangeDate" }, birthCost: { $ref: "#/$defs/RangeNumber" }, diabetesCost: { $ref: "#/$defs/RangeNumber" }, fractureCost: { $ref: "#/$defs/RangeNumber" }, deductible: { $ref: "#/$defs/RangeNumber" }, copay: { $ref: "#/$defs/RangeNumber" }, familyDeductible: { $ref: "#/$defs/RangeNumber" }, drugDeductible: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductible: { $ref: "#/$defs/RangeNumber" }, outOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimit: { $ref: "#/$defs/RangeNumber" }, familyDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/RangeNumber" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/RangeNumber" }, coinsurance: { $ref: "#/$defs/RangeNumber" } } };
+function validate478(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -32443,10 +34374,10 @@ function validate455(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate455.errors = vErrors;
+  validate478.errors = vErrors;
   return errors === 0;
 }
-function validate457(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate480(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -32958,10 +34889,10 @@ function validate457(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate457.errors = vErrors;
+  validate480.errors = vErrors;
   return errors === 0;
 }
-function validate454(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate477(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -32984,7 +34915,7 @@ function validate454(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema719.properties, key0)) {
+      if (!func3.call(schema747.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["revision", "creationDate", "planYear", "validFrom", "validTo", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -32995,116 +34926,116 @@ function validate454(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate455(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate478(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate457(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
+      if (!validate480(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate480.errors : append(vErrors, validate480.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate455(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate478(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate457(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
+      if (!validate480(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate480.errors : append(vErrors, validate480.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate457(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
+      if (!validate480(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate480.errors : append(vErrors, validate480.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate455(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate478(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate455(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate478(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate455(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate478(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate455(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate478(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate455(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate478(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate455(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate478(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate455(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate478(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate455(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate478(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate455(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate478(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate455(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate478(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate455(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate478(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate455(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate478(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate455(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate478(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate455(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate478(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
         errors = vErrors.length;
       }
     }
@@ -33117,11 +35048,11 @@ function validate454(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate454.errors = vErrors;
+  validate477.errors = vErrors;
   return errors === 0;
 }
-var schema729 = { type: "string", enum: ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate477(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema757 = { type: "string", enum: ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate500(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -33157,7 +35088,7 @@ function validate477(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planId" || data0 === "relation" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/AnyField/enum", keyword: "enum", params: { allowedValues: schema729.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/AnyField/enum", keyword: "enum", params: { allowedValues: schema757.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -33206,11 +35137,11 @@ function validate477(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate477.errors = vErrors;
+  validate500.errors = vErrors;
   return errors === 0;
 }
-var schema731 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { planId: { $ref: "#/$defs/TermText" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
-function validate479(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema759 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { planId: { $ref: "#/$defs/TermText" }, _org: { $ref: "#/$defs/TermText" }, objectId: { $ref: "#/$defs/TermText" }, objectType: { $ref: "#/$defs/TermText" }, planType: { $ref: "#/$defs/TermText" }, "planName.keyword": { $ref: "#/$defs/TermText" }, issuer: { $ref: "#/$defs/TermText" }, state: { $ref: "#/$defs/TermText" }, market: { $ref: "#/$defs/TermText" }, metalLevel: { $ref: "#/$defs/TermText" }, "name.keyword": { $ref: "#/$defs/TermText" }, code: { $ref: "#/$defs/TermText" }, deductibleApplies: { $ref: "#/$defs/TermText" } } };
+function validate502(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -33233,7 +35164,7 @@ function validate479(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema731.properties, key0)) {
+      if (!func3.call(schema759.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planId", "_org", "objectId", "objectType", "planType", "planName.keyword", "issuer", "state", "market", "metalLevel", "name.keyword", "code", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -33244,80 +35175,80 @@ function validate479(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate382(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate382(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate382(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate382(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate382(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate382(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate382(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate382(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate382(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate382(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate382(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate382(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate382(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate405(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
         errors = vErrors.length;
       }
     }
@@ -33330,10 +35261,10 @@ function validate479(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate479.errors = vErrors;
+  validate502.errors = vErrors;
   return errors === 0;
 }
-function validate494(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate517(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -33358,8 +35289,8 @@ function validate494(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.values !== undefined && func3.call(data, "values")) {
-      if (!validate434(data.values, { instancePath: instancePath + "/values", parentData: data, parentDataProperty: "values", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
+      if (!validate457(data.values, { instancePath: instancePath + "/values", parentData: data, parentDataProperty: "values", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate457.errors : append(vErrors, validate457.errors);
         errors = vErrors.length;
       }
     }
@@ -33403,11 +35334,11 @@ function validate494(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate494.errors = vErrors;
+  validate517.errors = vErrors;
   return errors === 0;
 }
-var wrapper0 = { validate: validate319 };
-function validate498(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var wrapper0 = { validate: validate342 };
+function validate521(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -33522,10 +35453,10 @@ function validate498(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate498.errors = vErrors;
+  validate521.errors = vErrors;
   return errors === 0;
 }
-function validate497(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate520(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -33541,26 +35472,26 @@ function validate497(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.must !== undefined && func3.call(data, "must")) {
-      if (!validate498(data.must, { instancePath: instancePath + "/must", parentData: data, parentDataProperty: "must", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate498.errors : append(vErrors, validate498.errors);
+      if (!validate521(data.must, { instancePath: instancePath + "/must", parentData: data, parentDataProperty: "must", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate521.errors : append(vErrors, validate521.errors);
         errors = vErrors.length;
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate498(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate498.errors : append(vErrors, validate498.errors);
+      if (!validate521(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate521.errors : append(vErrors, validate521.errors);
         errors = vErrors.length;
       }
     }
     if (data.should !== undefined && func3.call(data, "should")) {
-      if (!validate498(data.should, { instancePath: instancePath + "/should", parentData: data, parentDataProperty: "should", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate498.errors : append(vErrors, validate498.errors);
+      if (!validate521(data.should, { instancePath: instancePath + "/should", parentData: data, parentDataProperty: "should", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate521.errors : append(vErrors, validate521.errors);
         errors = vErrors.length;
       }
     }
     if (data.must_not !== undefined && func3.call(data, "must_not")) {
-      if (!validate498(data.must_not, { instancePath: instancePath + "/must_not", parentData: data, parentDataProperty: "must_not", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate498.errors : append(vErrors, validate498.errors);
+      if (!validate521(data.must_not, { instancePath: instancePath + "/must_not", parentData: data, parentDataProperty: "must_not", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate521.errors : append(vErrors, validate521.errors);
         errors = vErrors.length;
       }
     }
@@ -33636,16 +35567,16 @@ function validate497(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate497.errors = vErrors;
+  validate520.errors = vErrors;
   return errors === 0;
 }
-var schema737 = { type: "object", additionalProperties: false, required: ["type", "query"], properties: { type: { $ref: "#/$defs/ChildRelation" }, query: { $ref: "#/$defs/SearchQuery" }, score_mode: { type: "string", enum: ["none", "avg", "sum", "max", "min"] }, min_children: { type: "integer", minimum: 1, maximum: 1000 }, max_children: { type: "integer", minimum: 1, maximum: 1000 }, inner_hits: { $ref: "#/$defs/SearchInnerHits" }, boost: { $ref: "#/$defs/Boost" } } };
-var schema738 = { type: "string", enum: ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-var schema742 = { type: "string", enum: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-var schema743 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _score: { $ref: "#/$defs/SortOrder" }, planId: { $ref: "#/$defs/SortOrder" }, revision: { $ref: "#/$defs/SortOrder" }, _org: { $ref: "#/$defs/SortOrder" }, objectId: { $ref: "#/$defs/SortOrder" }, objectType: { $ref: "#/$defs/SortOrder" }, planType: { $ref: "#/$defs/SortOrder" }, creationDate: { $ref: "#/$defs/SortOrder" }, "planName.keyword": { $ref: "#/$defs/SortOrder" }, issuer: { $ref: "#/$defs/SortOrder" }, planYear: { $ref: "#/$defs/SortOrder" }, validFrom: { $ref: "#/$defs/SortOrder" }, validTo: { $ref: "#/$defs/SortOrder" }, state: { $ref: "#/$defs/SortOrder" }, market: { $ref: "#/$defs/SortOrder" }, metalLevel: { $ref: "#/$defs/SortOrder" }, birthCost: { $ref: "#/$defs/SortOrder" }, diabetesCost: { $ref: "#/$defs/SortOrder" }, fractureCost: { $ref: "#/$defs/SortOrder" }, deductible: { $ref: "#/$defs/SortOrder" }, copay: { $ref: "#/$defs/SortOrder" }, familyDeductible: { $ref: "#/$defs/SortOrder" }, drugDeductible: { $ref: "#/$defs/SortOrder" }, familyDrugDeductible: { $ref: "#/$defs/SortOrder" }, outOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/SortOrder" }, "name.keyword": { $ref: "#/$defs/SortOrder" }, code: { $ref: "#/$defs/SortOrder" }, covered: { $ref: "#/$defs/SortOrder" }, coinsurance: { $ref: "#/$defs/SortOrder" }, deductibleApplies: { $ref: "#/$defs/SortOrder" } } };
-var schema744 = { anyOf: [{ title: "asc or desc", type: "string", enum: ["asc", "desc"] }, { title: "an object with order", $ref: "#/$defs/SortOrderOptions" }] };
-var schema745 = { type: "object", additionalProperties: false, required: ["order"], properties: { order: { type: "string", enum: ["asc", "desc"] }, missing: { type: "string", enum: ["_first", "_last"] } } };
-function validate508(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema765 = { type: "object", additionalProperties: false, required: ["type", "query"], properties: { type: { $ref: "#/$defs/ChildRelation" }, query: { $ref: "#/$defs/SearchQuery" }, score_mode: { type: "string", enum: ["none", "avg", "sum", "max", "min"] }, min_children: { type: "integer", minimum: 1, maximum: 1000 }, max_children: { type: "integer", minimum: 1, maximum: 1000 }, inner_hits: { $ref: "#/$defs/SearchInnerHits" }, boost: { $ref: "#/$defs/Boost" } } };
+var schema766 = { type: "string", enum: ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+var schema770 = { type: "string", enum: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+var schema771 = { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _score: { $ref: "#/$defs/SortOrder" }, planId: { $ref: "#/$defs/SortOrder" }, revision: { $ref: "#/$defs/SortOrder" }, _org: { $ref: "#/$defs/SortOrder" }, objectId: { $ref: "#/$defs/SortOrder" }, objectType: { $ref: "#/$defs/SortOrder" }, planType: { $ref: "#/$defs/SortOrder" }, creationDate: { $ref: "#/$defs/SortOrder" }, "planName.keyword": { $ref: "#/$defs/SortOrder" }, issuer: { $ref: "#/$defs/SortOrder" }, planYear: { $ref: "#/$defs/SortOrder" }, validFrom: { $ref: "#/$defs/SortOrder" }, validTo: { $ref: "#/$defs/SortOrder" }, state: { $ref: "#/$defs/SortOrder" }, market: { $ref: "#/$defs/SortOrder" }, metalLevel: { $ref: "#/$defs/SortOrder" }, birthCost: { $ref: "#/$defs/SortOrder" }, diabetesCost: { $ref: "#/$defs/SortOrder" }, fractureCost: { $ref: "#/$defs/SortOrder" }, deductible: { $ref: "#/$defs/SortOrder" }, copay: { $ref: "#/$defs/SortOrder" }, familyDeductible: { $ref: "#/$defs/SortOrder" }, drugDeductible: { $ref: "#/$defs/SortOrder" }, familyDrugDeductible: { $ref: "#/$defs/SortOrder" }, outOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimit: { $ref: "#/$defs/SortOrder" }, familyDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyDrugDeductiblePerPerson: { $ref: "#/$defs/SortOrder" }, familyOutOfPocketLimitPerPerson: { $ref: "#/$defs/SortOrder" }, "name.keyword": { $ref: "#/$defs/SortOrder" }, code: { $ref: "#/$defs/SortOrder" }, covered: { $ref: "#/$defs/SortOrder" }, coinsurance: { $ref: "#/$defs/SortOrder" }, deductibleApplies: { $ref: "#/$defs/SortOrder" } } };
+var schema772 = { anyOf: [{ title: "asc or desc", type: "string", enum: ["asc", "desc"] }, { title: "an object with order", $ref: "#/$defs/SortOrderOptions" }] };
+var schema773 = { type: "object", additionalProperties: false, required: ["order"], properties: { order: { type: "string", enum: ["asc", "desc"] }, missing: { type: "string", enum: ["_first", "_last"] } } };
+function validate531(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -33662,7 +35593,7 @@ function validate508(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "asc" || data === "desc")) {
-    const err1 = { instancePath, schemaPath: "#/anyOf/0/enum", keyword: "enum", params: { allowedValues: schema744.anyOf[0].enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "#/anyOf/0/enum", keyword: "enum", params: { allowedValues: schema772.anyOf[0].enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -33707,7 +35638,7 @@ function validate508(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "asc" || data0 === "desc")) {
-        const err5 = { instancePath: instancePath + "/order", schemaPath: "#/$defs/SortOrderOptions/properties/order/enum", keyword: "enum", params: { allowedValues: schema745.properties.order.enum }, message: "must be equal to one of the allowed values" };
+        const err5 = { instancePath: instancePath + "/order", schemaPath: "#/$defs/SortOrderOptions/properties/order/enum", keyword: "enum", params: { allowedValues: schema773.properties.order.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -33728,7 +35659,7 @@ function validate508(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "_first" || data1 === "_last")) {
-        const err7 = { instancePath: instancePath + "/missing", schemaPath: "#/$defs/SortOrderOptions/properties/missing/enum", keyword: "enum", params: { allowedValues: schema745.properties.missing.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/missing", schemaPath: "#/$defs/SortOrderOptions/properties/missing/enum", keyword: "enum", params: { allowedValues: schema773.properties.missing.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -33781,10 +35712,10 @@ function validate508(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate508.errors = vErrors;
+  validate531.errors = vErrors;
   return errors === 0;
 }
-function validate507(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate530(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -33807,7 +35738,7 @@ function validate507(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema743.properties, key0)) {
+      if (!func3.call(schema771.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -33818,206 +35749,206 @@ function validate507(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data._score !== undefined && func3.call(data, "_score")) {
-      if (!validate508(data._score, { instancePath: instancePath + "/_score", parentData: data, parentDataProperty: "_score", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data._score, { instancePath: instancePath + "/_score", parentData: data, parentDataProperty: "_score", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate508(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate508(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate508(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate508(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate508(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate508(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate508(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate508(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate508(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate508(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate508(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate508(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate508(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate508(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate508(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate508(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate508(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate508(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate508(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate508(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate508(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate508(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate508(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate508(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate508(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate508(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate508(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate508(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate508(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate508(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate508(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate508(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate508(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
+      if (!validate531(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate531.errors : append(vErrors, validate531.errors);
         errors = vErrors.length;
       }
     }
@@ -34030,10 +35961,10 @@ function validate507(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate507.errors = vErrors;
+  validate530.errors = vErrors;
   return errors === 0;
 }
-function validate506(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate529(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -34079,7 +36010,7 @@ function validate506(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "_score" || data0 === "planId" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SortField/enum", keyword: "enum", params: { allowedValues: schema742.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SortField/enum", keyword: "enum", params: { allowedValues: schema770.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -34091,8 +36022,8 @@ function validate506(data, { instancePath = "", parentData, parentDataProperty, 
         valid3 = valid3 || _valid1;
         const _mark1 = errors;
         const _errs9 = errors;
-        if (!validate507(data0, { instancePath: instancePath + "/" + i0, parentData: data, parentDataProperty: i0, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
+        if (!validate530(data0, { instancePath: instancePath + "/" + i0, parentData: data, parentDataProperty: i0, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate530.errors : append(vErrors, validate530.errors);
           errors = vErrors.length;
         }
         var _valid2 = _errs9 === errors;
@@ -34163,11 +36094,11 @@ function validate506(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate506.errors = vErrors;
+  validate529.errors = vErrors;
   return errors === 0;
 }
-var schema746 = { type: "object", additionalProperties: false, required: ["fields"], properties: { fields: { $ref: "#/$defs/HighlightFields" }, pre_tags: { $ref: "#/$defs/HighlightTags" }, post_tags: { $ref: "#/$defs/HighlightTags" }, encoder: { type: "string", enum: ["default", "html"] } } };
-function validate546(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema774 = { type: "object", additionalProperties: false, required: ["fields"], properties: { fields: { $ref: "#/$defs/HighlightFields" }, pre_tags: { $ref: "#/$defs/HighlightTags" }, post_tags: { $ref: "#/$defs/HighlightTags" }, encoder: { type: "string", enum: ["default", "html"] } } };
+function validate569(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -34376,10 +36307,10 @@ function validate546(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate546.errors = vErrors;
+  validate569.errors = vErrors;
   return errors === 0;
 }
-function validate545(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate568(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -34404,8 +36335,8 @@ function validate545(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.fields !== undefined && func3.call(data, "fields")) {
-      if (!validate546(data.fields, { instancePath: instancePath + "/fields", parentData: data, parentDataProperty: "fields", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate546.errors : append(vErrors, validate546.errors);
+      if (!validate569(data.fields, { instancePath: instancePath + "/fields", parentData: data, parentDataProperty: "fields", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate569.errors : append(vErrors, validate569.errors);
         errors = vErrors.length;
       }
     }
@@ -34643,7 +36574,7 @@ function validate545(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data5 === "default" || data5 === "html")) {
-        const err21 = { instancePath: instancePath + "/encoder", schemaPath: "#/properties/encoder/enum", keyword: "enum", params: { allowedValues: schema746.properties.encoder.enum }, message: "must be equal to one of the allowed values" };
+        const err21 = { instancePath: instancePath + "/encoder", schemaPath: "#/properties/encoder/enum", keyword: "enum", params: { allowedValues: schema774.properties.encoder.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err21];
         } else {
@@ -34661,11 +36592,11 @@ function validate545(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate545.errors = vErrors;
+  validate568.errors = vErrors;
   return errors === 0;
 }
-var schema753 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate551(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema781 = { type: "string", enum: ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate574(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -34707,7 +36638,7 @@ function validate551(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema753.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema781.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -34748,10 +36679,10 @@ function validate551(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate551.errors = vErrors;
+  validate574.errors = vErrors;
   return errors === 0;
 }
-function validate550(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate573(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -34767,14 +36698,14 @@ function validate550(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.includes !== undefined && func3.call(data, "includes")) {
-      if (!validate551(data.includes, { instancePath: instancePath + "/includes", parentData: data, parentDataProperty: "includes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate551.errors : append(vErrors, validate551.errors);
+      if (!validate574(data.includes, { instancePath: instancePath + "/includes", parentData: data, parentDataProperty: "includes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate574.errors : append(vErrors, validate574.errors);
         errors = vErrors.length;
       }
     }
     if (data.excludes !== undefined && func3.call(data, "excludes")) {
-      if (!validate551(data.excludes, { instancePath: instancePath + "/excludes", parentData: data, parentDataProperty: "excludes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate551.errors : append(vErrors, validate551.errors);
+      if (!validate574(data.excludes, { instancePath: instancePath + "/excludes", parentData: data, parentDataProperty: "excludes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate574.errors : append(vErrors, validate574.errors);
         errors = vErrors.length;
       }
     }
@@ -34787,10 +36718,10 @@ function validate550(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate550.errors = vErrors;
+  validate573.errors = vErrors;
   return errors === 0;
 }
-function validate549(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate572(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -34820,7 +36751,7 @@ function validate549(data, { instancePath = "", parentData, parentDataProperty, 
     errors++;
   }
   if (!(data === "_org" || data === "objectId" || data === "objectType" || data === "planType" || data === "creationDate" || data === "planName" || data === "issuer" || data === "planYear" || data === "validFrom" || data === "validTo" || data === "state" || data === "market" || data === "metalLevel" || data === "birthCost" || data === "diabetesCost" || data === "fractureCost" || data === "deductible" || data === "copay" || data === "familyDeductible" || data === "drugDeductible" || data === "familyDrugDeductible" || data === "outOfPocketLimit" || data === "familyOutOfPocketLimit" || data === "familyDeductiblePerPerson" || data === "familyDrugDeductiblePerPerson" || data === "familyOutOfPocketLimitPerPerson" || data === "name" || data === "code" || data === "covered" || data === "coinsurance" || data === "deductibleApplies")) {
-    const err2 = { instancePath, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema753.enum }, message: "must be equal to one of the allowed values" };
+    const err2 = { instancePath, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema781.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err2];
     } else {
@@ -34871,7 +36802,7 @@ function validate549(data, { instancePath = "", parentData, parentDataProperty, 
           errors++;
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          const err5 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema753.enum }, message: "must be equal to one of the allowed values" };
+          const err5 = { instancePath: instancePath + "/" + i0, schemaPath: "#/$defs/SourceField/enum", keyword: "enum", params: { allowedValues: schema781.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err5];
           } else {
@@ -34916,8 +36847,8 @@ function validate549(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid2;
   const _mark3 = errors;
   const _errs14 = errors;
-  if (!validate550(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate550.errors : append(vErrors, validate550.errors);
+  if (!validate573(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate573.errors : append(vErrors, validate573.errors);
     errors = vErrors.length;
   }
   var _valid4 = _errs14 === errors;
@@ -34955,10 +36886,10 @@ function validate549(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate549.errors = vErrors;
+  validate572.errors = vErrors;
   return errors === 0;
 }
-function validate505(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate528(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -35046,20 +36977,20 @@ function validate505(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
-      if (!validate506(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate506.errors : append(vErrors, validate506.errors);
+      if (!validate529(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate529.errors : append(vErrors, validate529.errors);
         errors = vErrors.length;
       }
     }
     if (data.highlight !== undefined && func3.call(data, "highlight")) {
-      if (!validate545(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate545.errors : append(vErrors, validate545.errors);
+      if (!validate568(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
         errors = vErrors.length;
       }
     }
     if (data._source !== undefined && func3.call(data, "_source")) {
-      if (!validate549(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate549.errors : append(vErrors, validate549.errors);
+      if (!validate572(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate572.errors : append(vErrors, validate572.errors);
         errors = vErrors.length;
       }
     }
@@ -35072,10 +37003,10 @@ function validate505(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate505.errors = vErrors;
+  validate528.errors = vErrors;
   return errors === 0;
 }
-function validate504(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate527(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -35120,7 +37051,7 @@ function validate504(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema738.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema766.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -35147,7 +37078,7 @@ function validate504(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data2 === "none" || data2 === "avg" || data2 === "sum" || data2 === "max" || data2 === "min")) {
-        const err6 = { instancePath: instancePath + "/score_mode", schemaPath: "#/properties/score_mode/enum", keyword: "enum", params: { allowedValues: schema737.properties.score_mode.enum }, message: "must be equal to one of the allowed values" };
+        const err6 = { instancePath: instancePath + "/score_mode", schemaPath: "#/properties/score_mode/enum", keyword: "enum", params: { allowedValues: schema765.properties.score_mode.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err6];
         } else {
@@ -35221,8 +37152,8 @@ function validate504(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.inner_hits !== undefined && func3.call(data, "inner_hits")) {
-      if (!validate505(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate528(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
@@ -35266,11 +37197,11 @@ function validate504(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate504.errors = vErrors;
+  validate527.errors = vErrors;
   return errors === 0;
 }
-var schema760 = { type: "string", enum: ["plan", "linkedPlanService", "linkedPlanServices"] };
-function validate558(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema788 = { type: "string", enum: ["plan", "linkedPlanService", "linkedPlanServices"] };
+function validate581(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -35315,7 +37246,7 @@ function validate558(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "plan" || data0 === "linkedPlanService" || data0 === "linkedPlanServices")) {
-        const err4 = { instancePath: instancePath + "/parent_type", schemaPath: "#/$defs/ParentRelation/enum", keyword: "enum", params: { allowedValues: schema760.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/parent_type", schemaPath: "#/$defs/ParentRelation/enum", keyword: "enum", params: { allowedValues: schema788.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -35342,8 +37273,8 @@ function validate558(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.inner_hits !== undefined && func3.call(data, "inner_hits")) {
-      if (!validate505(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate528(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
@@ -35387,10 +37318,10 @@ function validate558(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate558.errors = vErrors;
+  validate581.errors = vErrors;
   return errors === 0;
 }
-function validate561(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate584(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -35435,7 +37366,7 @@ function validate561(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema738.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema766.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -35524,10 +37455,10 @@ function validate561(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate561.errors = vErrors;
+  validate584.errors = vErrors;
   return errors === 0;
 }
-function validate563(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate586(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -35582,10 +37513,10 @@ function validate563(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate563.errors = vErrors;
+  validate586.errors = vErrors;
   return errors === 0;
 }
-function validate319(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate342(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -35608,7 +37539,7 @@ function validate319(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema648.properties, key0)) {
+      if (!func3.call(schema676.properties, key0)) {
         const err2 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["match", "match_phrase", "multi_match", "term", "terms", "range", "exists", "prefix", "ids", "bool", "has_child", "has_parent", "parent_id", "match_all"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err2];
@@ -35619,86 +37550,86 @@ function validate319(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.match !== undefined && func3.call(data, "match")) {
-      if (!validate320(data.match, { instancePath: instancePath + "/match", parentData: data, parentDataProperty: "match", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate320.errors : append(vErrors, validate320.errors);
+      if (!validate343(data.match, { instancePath: instancePath + "/match", parentData: data, parentDataProperty: "match", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate343.errors : append(vErrors, validate343.errors);
         errors = vErrors.length;
       }
     }
     if (data.match_phrase !== undefined && func3.call(data, "match_phrase")) {
-      if (!validate372(data.match_phrase, { instancePath: instancePath + "/match_phrase", parentData: data, parentDataProperty: "match_phrase", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate372.errors : append(vErrors, validate372.errors);
+      if (!validate395(data.match_phrase, { instancePath: instancePath + "/match_phrase", parentData: data, parentDataProperty: "match_phrase", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate395.errors : append(vErrors, validate395.errors);
         errors = vErrors.length;
       }
     }
     if (data.multi_match !== undefined && func3.call(data, "multi_match")) {
-      if (!validate379(data.multi_match, { instancePath: instancePath + "/multi_match", parentData: data, parentDataProperty: "multi_match", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate379.errors : append(vErrors, validate379.errors);
+      if (!validate402(data.multi_match, { instancePath: instancePath + "/multi_match", parentData: data, parentDataProperty: "multi_match", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate402.errors : append(vErrors, validate402.errors);
         errors = vErrors.length;
       }
     }
     if (data.term !== undefined && func3.call(data, "term")) {
-      if (!validate381(data.term, { instancePath: instancePath + "/term", parentData: data, parentDataProperty: "term", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate404(data.term, { instancePath: instancePath + "/term", parentData: data, parentDataProperty: "term", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
         errors = vErrors.length;
       }
     }
     if (data.terms !== undefined && func3.call(data, "terms")) {
-      if (!validate433(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate433.errors : append(vErrors, validate433.errors);
+      if (!validate456(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate456.errors : append(vErrors, validate456.errors);
         errors = vErrors.length;
       }
     }
     if (data.range !== undefined && func3.call(data, "range")) {
-      if (!validate454(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate454.errors : append(vErrors, validate454.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.exists !== undefined && func3.call(data, "exists")) {
-      if (!validate477(data.exists, { instancePath: instancePath + "/exists", parentData: data, parentDataProperty: "exists", rootData, dynamicAnchors })) {
+      if (!validate477(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
         vErrors = vErrors === null ? validate477.errors : append(vErrors, validate477.errors);
         errors = vErrors.length;
       }
     }
+    if (data.exists !== undefined && func3.call(data, "exists")) {
+      if (!validate500(data.exists, { instancePath: instancePath + "/exists", parentData: data, parentDataProperty: "exists", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
+        errors = vErrors.length;
+      }
+    }
     if (data.prefix !== undefined && func3.call(data, "prefix")) {
-      if (!validate479(data.prefix, { instancePath: instancePath + "/prefix", parentData: data, parentDataProperty: "prefix", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate479.errors : append(vErrors, validate479.errors);
+      if (!validate502(data.prefix, { instancePath: instancePath + "/prefix", parentData: data, parentDataProperty: "prefix", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate502.errors : append(vErrors, validate502.errors);
         errors = vErrors.length;
       }
     }
     if (data.ids !== undefined && func3.call(data, "ids")) {
-      if (!validate494(data.ids, { instancePath: instancePath + "/ids", parentData: data, parentDataProperty: "ids", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate517(data.ids, { instancePath: instancePath + "/ids", parentData: data, parentDataProperty: "ids", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate517.errors : append(vErrors, validate517.errors);
         errors = vErrors.length;
       }
     }
     if (data.bool !== undefined && func3.call(data, "bool")) {
-      if (!validate497(data.bool, { instancePath: instancePath + "/bool", parentData: data, parentDataProperty: "bool", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
+      if (!validate520(data.bool, { instancePath: instancePath + "/bool", parentData: data, parentDataProperty: "bool", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate520.errors : append(vErrors, validate520.errors);
         errors = vErrors.length;
       }
     }
     if (data.has_child !== undefined && func3.call(data, "has_child")) {
-      if (!validate504(data.has_child, { instancePath: instancePath + "/has_child", parentData: data, parentDataProperty: "has_child", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate504.errors : append(vErrors, validate504.errors);
+      if (!validate527(data.has_child, { instancePath: instancePath + "/has_child", parentData: data, parentDataProperty: "has_child", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate527.errors : append(vErrors, validate527.errors);
         errors = vErrors.length;
       }
     }
     if (data.has_parent !== undefined && func3.call(data, "has_parent")) {
-      if (!validate558(data.has_parent, { instancePath: instancePath + "/has_parent", parentData: data, parentDataProperty: "has_parent", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate558.errors : append(vErrors, validate558.errors);
+      if (!validate581(data.has_parent, { instancePath: instancePath + "/has_parent", parentData: data, parentDataProperty: "has_parent", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate581.errors : append(vErrors, validate581.errors);
         errors = vErrors.length;
       }
     }
     if (data.parent_id !== undefined && func3.call(data, "parent_id")) {
-      if (!validate561(data.parent_id, { instancePath: instancePath + "/parent_id", parentData: data, parentDataProperty: "parent_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate561.errors : append(vErrors, validate561.errors);
+      if (!validate584(data.parent_id, { instancePath: instancePath + "/parent_id", parentData: data, parentDataProperty: "parent_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate584.errors : append(vErrors, validate584.errors);
         errors = vErrors.length;
       }
     }
     if (data.match_all !== undefined && func3.call(data, "match_all")) {
-      if (!validate563(data.match_all, { instancePath: instancePath + "/match_all", parentData: data, parentDataProperty: "match_all", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
+      if (!validate586(data.match_all, { instancePath: instancePath + "/match_all", parentData: data, parentDataProperty: "match_all", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate586.errors : append(vErrors, validate586.errors);
         errors = vErrors.length;
       }
     }
@@ -35711,13 +37642,13 @@ function validate319(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate319.errors = vErrors;
+  validate342.errors = vErrors;
   return errors === 0;
 }
-var schema770 = { type: "object", additionalProperties: false, properties: { terms: { $ref: "#/$defs/TermsAggregation" }, stats: { $ref: "#/$defs/StatsAggregation" }, percentiles: { $ref: "#/$defs/PercentilesAggregation" }, range: { $ref: "#/$defs/RangeAggregation" }, histogram: { $ref: "#/$defs/HistogramAggregation" }, date_histogram: { $ref: "#/$defs/DateHistogramAggregation" }, filter: { $ref: "#/$defs/SearchQuery" }, children: { $ref: "#/$defs/JoinAggregation" }, parent: { $ref: "#/$defs/JoinAggregation" }, aggs: { $ref: "#/$defs/SearchAggregations" } } };
-var schema771 = { type: "object", additionalProperties: false, required: ["field"], properties: { field: { $ref: "#/$defs/GroupField" }, size: { type: "integer", minimum: 1, maximum: 100 }, missing: { anyOf: [{ title: "a text", $ref: "#/$defs/SearchText" }, { title: "a number", type: "number" }, { title: "a boolean", type: "boolean" }] }, order: { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _count: { type: "string", enum: ["desc"] }, _key: { type: "string", enum: ["asc", "desc"] } } } } };
-var schema772 = { type: "string", enum: ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate569(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema798 = { type: "object", additionalProperties: false, properties: { terms: { $ref: "#/$defs/TermsAggregation" }, stats: { $ref: "#/$defs/StatsAggregation" }, percentiles: { $ref: "#/$defs/PercentilesAggregation" }, range: { $ref: "#/$defs/RangeAggregation" }, histogram: { $ref: "#/$defs/HistogramAggregation" }, date_histogram: { $ref: "#/$defs/DateHistogramAggregation" }, filter: { $ref: "#/$defs/SearchQuery" }, children: { $ref: "#/$defs/JoinAggregation" }, parent: { $ref: "#/$defs/JoinAggregation" }, aggs: { $ref: "#/$defs/SearchAggregations" } } };
+var schema799 = { type: "object", additionalProperties: false, required: ["field"], properties: { field: { $ref: "#/$defs/GroupField" }, size: { type: "integer", minimum: 1, maximum: 100 }, missing: { anyOf: [{ title: "a text", $ref: "#/$defs/SearchText" }, { title: "a number", type: "number" }, { title: "a boolean", type: "boolean" }] }, order: { type: "object", additionalProperties: false, minProperties: 1, maxProperties: 1, properties: { _count: { type: "string", enum: ["desc"] }, _key: { type: "string", enum: ["asc", "desc"] } } } } };
+var schema800 = { type: "string", enum: ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate592(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -35753,7 +37684,7 @@ function validate569(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planId" || data0 === "relation" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/GroupField/enum", keyword: "enum", params: { allowedValues: schema772.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/GroupField/enum", keyword: "enum", params: { allowedValues: schema800.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -35943,7 +37874,7 @@ function validate569(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data4 === "desc")) {
-            const err18 = { instancePath: instancePath + "/order/_count", schemaPath: "#/properties/order/properties/_count/enum", keyword: "enum", params: { allowedValues: schema771.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" };
+            const err18 = { instancePath: instancePath + "/order/_count", schemaPath: "#/properties/order/properties/_count/enum", keyword: "enum", params: { allowedValues: schema799.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err18];
             } else {
@@ -35964,7 +37895,7 @@ function validate569(data, { instancePath = "", parentData, parentDataProperty, 
             errors++;
           }
           if (!(data5 === "asc" || data5 === "desc")) {
-            const err20 = { instancePath: instancePath + "/order/_key", schemaPath: "#/properties/order/properties/_key/enum", keyword: "enum", params: { allowedValues: schema771.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" };
+            const err20 = { instancePath: instancePath + "/order/_key", schemaPath: "#/properties/order/properties/_key/enum", keyword: "enum", params: { allowedValues: schema799.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err20];
             } else {
@@ -35992,11 +37923,11 @@ function validate569(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate569.errors = vErrors;
+  validate592.errors = vErrors;
   return errors === 0;
 }
-var schema775 = { type: "string", enum: ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
-function validate571(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema803 = { type: "string", enum: ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
+function validate594(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -36032,7 +37963,7 @@ function validate571(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema775.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema803.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -36050,10 +37981,10 @@ function validate571(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate571.errors = vErrors;
+  validate594.errors = vErrors;
   return errors === 0;
 }
-function validate573(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate596(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -36089,7 +38020,7 @@ function validate573(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema775.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema803.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -36209,10 +38140,10 @@ function validate573(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate573.errors = vErrors;
+  validate596.errors = vErrors;
   return errors === 0;
 }
-function validate575(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate598(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -36257,7 +38188,7 @@ function validate575(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err4 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema775.enum }, message: "must be equal to one of the allowed values" };
+        const err4 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema803.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err4];
         } else {
@@ -36443,10 +38374,10 @@ function validate575(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate575.errors = vErrors;
+  validate598.errors = vErrors;
   return errors === 0;
 }
-function validate577(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate600(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -36500,7 +38431,7 @@ function validate577(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema775.enum }, message: "must be equal to one of the allowed values" };
+        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/NumberField/enum", keyword: "enum", params: { allowedValues: schema803.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -36638,12 +38569,12 @@ function validate577(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate577.errors = vErrors;
+  validate600.errors = vErrors;
   return errors === 0;
 }
-var schema783 = { type: "object", additionalProperties: false, required: ["field", "calendar_interval", "hard_bounds"], properties: { field: { $ref: "#/$defs/DateField" }, calendar_interval: { type: "string", enum: ["day", "week", "month", "quarter", "year"] }, min_doc_count: { type: "integer", minimum: 0, maximum: 1e6 }, hard_bounds: { type: "object", additionalProperties: false, required: ["min", "max"], properties: { min: { $ref: "#/$defs/CalendarDate" }, max: { $ref: "#/$defs/CalendarDate" } } } } };
-var schema784 = { type: "string", enum: ["creationDate", "validFrom", "validTo"] };
-function validate579(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema811 = { type: "object", additionalProperties: false, required: ["field", "calendar_interval", "hard_bounds"], properties: { field: { $ref: "#/$defs/DateField" }, calendar_interval: { type: "string", enum: ["day", "week", "month", "quarter", "year"] }, min_doc_count: { type: "integer", minimum: 0, maximum: 1e6 }, hard_bounds: { type: "object", additionalProperties: false, required: ["min", "max"], properties: { min: { $ref: "#/$defs/CalendarDate" }, max: { $ref: "#/$defs/CalendarDate" } } } } };
+var schema812 = { type: "string", enum: ["creationDate", "validFrom", "validTo"] };
+function validate602(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -36697,7 +38628,7 @@ function validate579(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "creationDate" || data0 === "validFrom" || data0 === "validTo")) {
-        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/DateField/enum", keyword: "enum", params: { allowedValues: schema784.enum }, message: "must be equal to one of the allowed values" };
+        const err5 = { instancePath: instancePath + "/field", schemaPath: "#/$defs/DateField/enum", keyword: "enum", params: { allowedValues: schema812.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err5];
         } else {
@@ -36718,7 +38649,7 @@ function validate579(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "day" || data1 === "week" || data1 === "month" || data1 === "quarter" || data1 === "year")) {
-        const err7 = { instancePath: instancePath + "/calendar_interval", schemaPath: "#/properties/calendar_interval/enum", keyword: "enum", params: { allowedValues: schema783.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" };
+        const err7 = { instancePath: instancePath + "/calendar_interval", schemaPath: "#/properties/calendar_interval/enum", keyword: "enum", params: { allowedValues: schema811.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err7];
         } else {
@@ -37034,10 +38965,10 @@ function validate579(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate579.errors = vErrors;
+  validate602.errors = vErrors;
   return errors === 0;
 }
-function validate582(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate605(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -37073,7 +39004,7 @@ function validate582(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        const err3 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema738.enum }, message: "must be equal to one of the allowed values" };
+        const err3 = { instancePath: instancePath + "/type", schemaPath: "#/$defs/ChildRelation/enum", keyword: "enum", params: { allowedValues: schema766.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -37091,16 +39022,16 @@ function validate582(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate582.errors = vErrors;
+  validate605.errors = vErrors;
   return errors === 0;
 }
-var wrapper4 = { validate: validate567 };
-function validate568(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var wrapper4 = { validate: validate590 };
+function validate591(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema770.properties, key0)) {
+      if (!func3.call(schema798.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["terms", "stats", "percentiles", "range", "histogram", "date_histogram", "filter", "children", "parent", "aggs"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -37111,56 +39042,56 @@ function validate568(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.terms !== undefined && func3.call(data, "terms")) {
-      if (!validate569(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate569.errors : append(vErrors, validate569.errors);
+      if (!validate592(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
         errors = vErrors.length;
       }
     }
     if (data.stats !== undefined && func3.call(data, "stats")) {
-      if (!validate571(data.stats, { instancePath: instancePath + "/stats", parentData: data, parentDataProperty: "stats", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate571.errors : append(vErrors, validate571.errors);
+      if (!validate594(data.stats, { instancePath: instancePath + "/stats", parentData: data, parentDataProperty: "stats", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate594.errors : append(vErrors, validate594.errors);
         errors = vErrors.length;
       }
     }
     if (data.percentiles !== undefined && func3.call(data, "percentiles")) {
-      if (!validate573(data.percentiles, { instancePath: instancePath + "/percentiles", parentData: data, parentDataProperty: "percentiles", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate573.errors : append(vErrors, validate573.errors);
+      if (!validate596(data.percentiles, { instancePath: instancePath + "/percentiles", parentData: data, parentDataProperty: "percentiles", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate596.errors : append(vErrors, validate596.errors);
         errors = vErrors.length;
       }
     }
     if (data.range !== undefined && func3.call(data, "range")) {
-      if (!validate575(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate575.errors : append(vErrors, validate575.errors);
+      if (!validate598(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate598.errors : append(vErrors, validate598.errors);
         errors = vErrors.length;
       }
     }
     if (data.histogram !== undefined && func3.call(data, "histogram")) {
-      if (!validate577(data.histogram, { instancePath: instancePath + "/histogram", parentData: data, parentDataProperty: "histogram", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate577.errors : append(vErrors, validate577.errors);
+      if (!validate600(data.histogram, { instancePath: instancePath + "/histogram", parentData: data, parentDataProperty: "histogram", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate600.errors : append(vErrors, validate600.errors);
         errors = vErrors.length;
       }
     }
     if (data.date_histogram !== undefined && func3.call(data, "date_histogram")) {
-      if (!validate579(data.date_histogram, { instancePath: instancePath + "/date_histogram", parentData: data, parentDataProperty: "date_histogram", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate579.errors : append(vErrors, validate579.errors);
+      if (!validate602(data.date_histogram, { instancePath: instancePath + "/date_histogram", parentData: data, parentDataProperty: "date_histogram", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate602.errors : append(vErrors, validate602.errors);
         errors = vErrors.length;
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate319(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
+      if (!validate342(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate342.errors : append(vErrors, validate342.errors);
         errors = vErrors.length;
       }
     }
     if (data.children !== undefined && func3.call(data, "children")) {
-      if (!validate582(data.children, { instancePath: instancePath + "/children", parentData: data, parentDataProperty: "children", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate582.errors : append(vErrors, validate582.errors);
+      if (!validate605(data.children, { instancePath: instancePath + "/children", parentData: data, parentDataProperty: "children", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate605.errors : append(vErrors, validate605.errors);
         errors = vErrors.length;
       }
     }
     if (data.parent !== undefined && func3.call(data, "parent")) {
-      if (!validate582(data.parent, { instancePath: instancePath + "/parent", parentData: data, parentDataProperty: "parent", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate582.errors : append(vErrors, validate582.errors);
+      if (!validate605(data.parent, { instancePath: instancePath + "/parent", parentData: data, parentDataProperty: "parent", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate605.errors : append(vErrors, validate605.errors);
         errors = vErrors.length;
       }
     }
@@ -37179,10 +39110,10 @@ function validate568(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate568.errors = vErrors;
+  validate591.errors = vErrors;
   return errors === 0;
 }
-function validate567(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate590(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -37246,8 +39177,8 @@ function validate567(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     for (const key1 of Object.keys(data)) {
-      if (!validate568(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate591(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate591.errors : append(vErrors, validate591.errors);
         errors = vErrors.length;
       }
     }
@@ -37260,15 +39191,15 @@ function validate567(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate567.errors = vErrors;
+  validate590.errors = vErrors;
   return errors === 0;
 }
-function validate1199(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1228(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema647.properties, key0)) {
+      if (!func3.call(schema675.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "size", "sort", "aggs", "highlight", "_source", "track_total_hits", "paged", "cursor"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -37279,8 +39210,8 @@ function validate1199(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
-      if (!validate319(data.query, { instancePath: instancePath + "/query", parentData: data, parentDataProperty: "query", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate319.errors : append(vErrors, validate319.errors);
+      if (!validate342(data.query, { instancePath: instancePath + "/query", parentData: data, parentDataProperty: "query", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate342.errors : append(vErrors, validate342.errors);
         errors = vErrors.length;
       }
     }
@@ -37317,26 +39248,26 @@ function validate1199(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
-      if (!validate506(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate506.errors : append(vErrors, validate506.errors);
+      if (!validate529(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate529.errors : append(vErrors, validate529.errors);
         errors = vErrors.length;
       }
     }
     if (data.aggs !== undefined && func3.call(data, "aggs")) {
-      if (!validate567(data.aggs, { instancePath: instancePath + "/aggs", parentData: data, parentDataProperty: "aggs", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate567.errors : append(vErrors, validate567.errors);
+      if (!validate590(data.aggs, { instancePath: instancePath + "/aggs", parentData: data, parentDataProperty: "aggs", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate590.errors : append(vErrors, validate590.errors);
         errors = vErrors.length;
       }
     }
     if (data.highlight !== undefined && func3.call(data, "highlight")) {
-      if (!validate545(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate545.errors : append(vErrors, validate545.errors);
+      if (!validate568(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
         errors = vErrors.length;
       }
     }
     if (data._source !== undefined && func3.call(data, "_source")) {
-      if (!validate549(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate549.errors : append(vErrors, validate549.errors);
+      if (!validate572(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate572.errors : append(vErrors, validate572.errors);
         errors = vErrors.length;
       }
     }
@@ -37475,24 +39406,24 @@ function validate1199(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1199.errors = vErrors;
+  validate1228.errors = vErrors;
   return errors === 0;
 }
-function validate1198(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1227(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1199(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1199.errors : append(vErrors, validate1199.errors);
+  if (!validate1228(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1228.errors : append(vErrors, validate1228.errors);
     errors = vErrors.length;
   }
-  validate1198.errors = vErrors;
+  validate1227.errors = vErrors;
   return errors === 0;
 }
-var checkSearchResult = validate1206;
-var schema1026 = { type: "object", additionalProperties: false, required: ["value", "relation"], properties: { value: { type: "integer", minimum: 0 }, relation: { type: "string", enum: ["eq", "gte"] } } };
-var schema1027 = { type: "object", additionalProperties: false, required: ["objectId", "relation", "planId", "revision", "etag", "score"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, relation: { $ref: "#/$defs/Relation" }, planId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, parentId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, score: { type: ["number", "null"] }, sort: { type: "array", items: { type: ["string", "number", "boolean", "null"] } }, source: { type: "object", additionalProperties: true }, highlight: { type: "object", additionalProperties: { type: "array", items: { type: "string" } } }, innerHits: { type: "object", additionalProperties: { $ref: "#/$defs/SearchInnerResult" } } } };
-var wrapper5 = { validate: validate999 };
-function validate1000(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSearchResult = validate1235;
+var schema1054 = { type: "object", additionalProperties: false, required: ["value", "relation"], properties: { value: { type: "integer", minimum: 0 }, relation: { type: "string", enum: ["eq", "gte"] } } };
+var schema1055 = { type: "object", additionalProperties: false, required: ["objectId", "relation", "planId", "revision", "etag", "score"], properties: { objectId: { $ref: "#/$defs/ObjectId" }, relation: { $ref: "#/$defs/Relation" }, planId: { $ref: "#/$defs/ObjectId" }, _org: { $ref: "#/$defs/Org" }, parentId: { $ref: "#/$defs/ObjectId" }, revision: { $ref: "#/$defs/RevisionNumber" }, etag: { $ref: "#/$defs/EntityTag" }, score: { type: ["number", "null"] }, sort: { type: "array", items: { type: ["string", "number", "boolean", "null"] } }, source: { type: "object", additionalProperties: true }, highlight: { type: "object", additionalProperties: { type: "array", items: { type: "string" } } }, innerHits: { type: "object", additionalProperties: { $ref: "#/$defs/SearchInnerResult" } } } };
+var wrapper5 = { validate: validate1022 };
+function validate1023(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -37592,7 +39523,7 @@ function validate1000(data, { instancePath = "", parentData, parentDataProperty,
             errors++;
           }
           if (!(data2 === "eq" || data2 === "gte")) {
-            const err9 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema1026.properties.relation.enum }, message: "must be equal to one of the allowed values" };
+            const err9 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema1054.properties.relation.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err9];
             } else {
@@ -37688,10 +39619,10 @@ function validate1000(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1000.errors = vErrors;
+  validate1023.errors = vErrors;
   return errors === 0;
 }
-function validate999(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1022(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -37750,7 +39681,7 @@ function validate999(data, { instancePath = "", parentData, parentDataProperty, 
       errors++;
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1027.properties, key0)) {
+      if (!func3.call(schema1055.properties, key0)) {
         const err6 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "relation", "planId", "_org", "parentId", "revision", "etag", "score", "sort", "source", "highlight", "innerHits"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err6];
@@ -37812,7 +39743,7 @@ function validate999(data, { instancePath = "", parentData, parentDataProperty, 
         errors++;
       }
       if (!(data1 === "plan" || data1 === "planCostShare" || data1 === "linkedPlanService" || data1 === "linkedService" || data1 === "planserviceCostShare" || data1 === "benefit" || data1 === "planCostShares" || data1 === "linkedPlanServices" || data1 === "planserviceCostShares" || data1 === "benefits")) {
-        const err12 = { instancePath: instancePath + "/relation", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema684.enum }, message: "must be equal to one of the allowed values" };
+        const err12 = { instancePath: instancePath + "/relation", schemaPath: "#/$defs/Relation/enum", keyword: "enum", params: { allowedValues: schema712.enum }, message: "must be equal to one of the allowed values" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -37998,7 +39929,7 @@ function validate999(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.score !== undefined && func3.call(data, "score")) {
       let data7 = data.score;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        const err30 = { instancePath: instancePath + "/score", schemaPath: "#/properties/score/type", keyword: "type", params: { type: schema1027.properties.score.type }, message: "must be number,null" };
+        const err30 = { instancePath: instancePath + "/score", schemaPath: "#/properties/score/type", keyword: "type", params: { type: schema1055.properties.score.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err30];
         } else {
@@ -38014,7 +39945,7 @@ function validate999(data, { instancePath = "", parentData, parentDataProperty, 
         for (let i0 = 0;i0 < len0; i0++) {
           let data9 = data8[i0];
           if (typeof data9 !== "string" && !(typeof data9 == "number" && isFinite(data9)) && typeof data9 !== "boolean" && data9 !== null) {
-            const err31 = { instancePath: instancePath + "/sort/" + i0, schemaPath: "#/properties/sort/items/type", keyword: "type", params: { type: schema1027.properties.sort.items.type }, message: "must be string,number,boolean,null" };
+            const err31 = { instancePath: instancePath + "/sort/" + i0, schemaPath: "#/properties/sort/items/type", keyword: "type", params: { type: schema1055.properties.sort.items.type }, message: "must be string,number,boolean,null" };
             if (vErrors === null) {
               vErrors = [err31];
             } else {
@@ -38087,8 +40018,8 @@ function validate999(data, { instancePath = "", parentData, parentDataProperty, 
       let data14 = data.innerHits;
       if (data14 && typeof data14 == "object" && !Array.isArray(data14)) {
         for (const key2 of Object.keys(data14)) {
-          if (!validate1000(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate1000.errors : append(vErrors, validate1000.errors);
+          if (!validate1023(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate1023.errors : append(vErrors, validate1023.errors);
             errors = vErrors.length;
           }
         }
@@ -38111,13 +40042,13 @@ function validate999(data, { instancePath = "", parentData, parentDataProperty, 
     }
     errors++;
   }
-  validate999.errors = vErrors;
+  validate1022.errors = vErrors;
   return errors === 0;
 }
-var schema1038 = { type: "object", additionalProperties: false, properties: { buckets: { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { $ref: "#/$defs/SearchBucket" } } }, otherDocCount: { type: "integer", minimum: 0 }, docCount: { type: "integer", minimum: 0 }, count: { type: "integer", minimum: 0 }, min: { type: ["number", "null"] }, max: { type: ["number", "null"] }, avg: { type: ["number", "null"] }, sum: { type: "number" }, percentiles: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { type: "object", additionalProperties: false, required: ["percent", "value"], properties: { percent: { type: "number", minimum: 0, maximum: 100 }, value: { type: ["number", "null"] } } } } }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
-var schema1039 = { type: "object", additionalProperties: false, required: ["key", "docCount"], properties: { key: { type: ["string", "number", "boolean"] }, from: { type: "number" }, to: { type: "number" }, docCount: { type: "integer", minimum: 0 }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
-var wrapper6 = { validate: validate1003 };
-function validate1005(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema1066 = { type: "object", additionalProperties: false, properties: { buckets: { type: "array", maxItems: 1000, if: { minItems: 1001 }, else: { items: { $ref: "#/$defs/SearchBucket" } } }, otherDocCount: { type: "integer", minimum: 0 }, docCount: { type: "integer", minimum: 0 }, count: { type: "integer", minimum: 0 }, min: { type: ["number", "null"] }, max: { type: ["number", "null"] }, avg: { type: ["number", "null"] }, sum: { type: "number" }, percentiles: { type: "array", maxItems: 20, if: { minItems: 21 }, else: { items: { type: "object", additionalProperties: false, required: ["percent", "value"], properties: { percent: { type: "number", minimum: 0, maximum: 100 }, value: { type: ["number", "null"] } } } } }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
+var schema1067 = { type: "object", additionalProperties: false, required: ["key", "docCount"], properties: { key: { type: ["string", "number", "boolean"] }, from: { type: "number" }, to: { type: "number" }, docCount: { type: "integer", minimum: 0 }, aggregations: { $ref: "#/$defs/SearchBuckets" } } };
+var wrapper6 = { validate: validate1026 };
+function validate1028(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -38153,7 +40084,7 @@ function validate1005(data, { instancePath = "", parentData, parentDataProperty,
     if (data.key !== undefined && func3.call(data, "key")) {
       let data0 = data.key;
       if (typeof data0 !== "string" && !(typeof data0 == "number" && isFinite(data0)) && typeof data0 !== "boolean") {
-        const err3 = { instancePath: instancePath + "/key", schemaPath: "#/properties/key/type", keyword: "type", params: { type: schema1039.properties.key.type }, message: "must be string,number,boolean" };
+        const err3 = { instancePath: instancePath + "/key", schemaPath: "#/properties/key/type", keyword: "type", params: { type: schema1067.properties.key.type }, message: "must be string,number,boolean" };
         if (vErrors === null) {
           vErrors = [err3];
         } else {
@@ -38224,15 +40155,15 @@ function validate1005(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1005.errors = vErrors;
+  validate1028.errors = vErrors;
   return errors === 0;
 }
-function validate1004(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1027(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1038.properties, key0)) {
+      if (!func3.call(schema1066.properties, key0)) {
         const err0 = { instancePath, schemaPath: "#/additionalProperties", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["buckets", "otherDocCount", "docCount", "count", "min", "max", "avg", "sum", "percentiles", "aggregations"] }, message: "must NOT have additional properties" };
         if (vErrors === null) {
           vErrors = [err0];
@@ -38272,8 +40203,8 @@ function validate1004(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate1005(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate1005.errors : append(vErrors, validate1005.errors);
+            if (!validate1028(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate1028.errors : append(vErrors, validate1028.errors);
               errors = vErrors.length;
             }
           }
@@ -38382,7 +40313,7 @@ function validate1004(data, { instancePath = "", parentData, parentDataProperty,
     if (data.min !== undefined && func3.call(data, "min")) {
       let data5 = data.min;
       if (!(typeof data5 == "number" && isFinite(data5)) && data5 !== null) {
-        const err11 = { instancePath: instancePath + "/min", schemaPath: "#/properties/min/type", keyword: "type", params: { type: schema1038.properties.min.type }, message: "must be number,null" };
+        const err11 = { instancePath: instancePath + "/min", schemaPath: "#/properties/min/type", keyword: "type", params: { type: schema1066.properties.min.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err11];
         } else {
@@ -38394,7 +40325,7 @@ function validate1004(data, { instancePath = "", parentData, parentDataProperty,
     if (data.max !== undefined && func3.call(data, "max")) {
       let data6 = data.max;
       if (!(typeof data6 == "number" && isFinite(data6)) && data6 !== null) {
-        const err12 = { instancePath: instancePath + "/max", schemaPath: "#/properties/max/type", keyword: "type", params: { type: schema1038.properties.max.type }, message: "must be number,null" };
+        const err12 = { instancePath: instancePath + "/max", schemaPath: "#/properties/max/type", keyword: "type", params: { type: schema1066.properties.max.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err12];
         } else {
@@ -38406,7 +40337,7 @@ function validate1004(data, { instancePath = "", parentData, parentDataProperty,
     if (data.avg !== undefined && func3.call(data, "avg")) {
       let data7 = data.avg;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        const err13 = { instancePath: instancePath + "/avg", schemaPath: "#/properties/avg/type", keyword: "type", params: { type: schema1038.properties.avg.type }, message: "must be number,null" };
+        const err13 = { instancePath: instancePath + "/avg", schemaPath: "#/properties/avg/type", keyword: "type", params: { type: schema1066.properties.avg.type }, message: "must be number,null" };
         if (vErrors === null) {
           vErrors = [err13];
         } else {
@@ -38522,7 +40453,7 @@ function validate1004(data, { instancePath = "", parentData, parentDataProperty,
               if (data10.value !== undefined && func3.call(data10, "value")) {
                 let data12 = data10.value;
                 if (!(typeof data12 == "number" && isFinite(data12)) && data12 !== null) {
-                  const err22 = { instancePath: instancePath + "/percentiles/" + i1 + "/value", schemaPath: "#/properties/percentiles/else/items/properties/value/type", keyword: "type", params: { type: schema1038.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" };
+                  const err22 = { instancePath: instancePath + "/percentiles/" + i1 + "/value", schemaPath: "#/properties/percentiles/else/items/properties/value/type", keyword: "type", params: { type: schema1066.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" };
                   if (vErrors === null) {
                     vErrors = [err22];
                   } else {
@@ -38589,16 +40520,16 @@ function validate1004(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1004.errors = vErrors;
+  validate1027.errors = vErrors;
   return errors === 0;
 }
-function validate1003(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1026(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!validate1004(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate1004.errors : append(vErrors, validate1004.errors);
+      if (!validate1027(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate1027.errors : append(vErrors, validate1027.errors);
         errors = vErrors.length;
       }
     }
@@ -38611,10 +40542,10 @@ function validate1003(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1003.errors = vErrors;
+  validate1026.errors = vErrors;
   return errors === 0;
 }
-function validate1207(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1236(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -38782,7 +40713,7 @@ function validate1207(data, { instancePath = "", parentData, parentDataProperty,
             errors++;
           }
           if (!(data6 === "eq" || data6 === "gte")) {
-            const err15 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema1026.properties.relation.enum }, message: "must be equal to one of the allowed values" };
+            const err15 = { instancePath: instancePath + "/total/relation", schemaPath: "#/$defs/SearchTotal/properties/relation/enum", keyword: "enum", params: { allowedValues: schema1054.properties.relation.enum }, message: "must be equal to one of the allowed values" };
             if (vErrors === null) {
               vErrors = [err15];
             } else {
@@ -38831,8 +40762,8 @@ function validate1207(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data7)) {
           const len1 = data7.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate999(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate999.errors : append(vErrors, validate999.errors);
+            if (!validate1022(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate1022.errors : append(vErrors, validate1022.errors);
               errors = vErrors.length;
             }
           }
@@ -38870,8 +40801,8 @@ function validate1207(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.aggregations !== undefined && func3.call(data, "aggregations")) {
-      if (!validate1003(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate1003.errors : append(vErrors, validate1003.errors);
+      if (!validate1026(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate1026.errors : append(vErrors, validate1026.errors);
         errors = vErrors.length;
       }
     }
@@ -38895,21 +40826,21 @@ function validate1207(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1207.errors = vErrors;
+  validate1236.errors = vErrors;
   return errors === 0;
 }
-function validate1206(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1235(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1207(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1207.errors : append(vErrors, validate1207.errors);
+  if (!validate1236(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1236.errors : append(vErrors, validate1236.errors);
     errors = vErrors.length;
   }
-  validate1206.errors = vErrors;
+  validate1235.errors = vErrors;
   return errors === 0;
 }
-var checkState = validate1211;
-function validate1211(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkState = validate1240;
+function validate1240(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -38940,12 +40871,12 @@ function validate1211(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1211.errors = vErrors;
+  validate1240.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryInclude = validate1078;
-var schema1112 = { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["meant"] } } };
-function validate1078(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryInclude = validate1101;
+var schema1140 = { type: "array", maxItems: 1, if: { minItems: 2 }, else: { items: { type: "string", enum: ["meant"] } } };
+function validate1101(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -38987,7 +40918,7 @@ function validate1078(data, { instancePath = "", parentData, parentDataProperty,
           errors++;
         }
         if (!(data0 === "meant")) {
-          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1112.else.items.enum }, message: "must be equal to one of the allowed values" };
+          const err2 = { instancePath: instancePath + "/" + i0, schemaPath: "#/else/items/enum", keyword: "enum", params: { allowedValues: schema1140.else.items.enum }, message: "must be equal to one of the allowed values" };
           if (vErrors === null) {
             vErrors = [err2];
           } else {
@@ -39028,11 +40959,11 @@ function validate1078(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1078.errors = vErrors;
+  validate1101.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryLimit = validate1079;
-function validate1079(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryLimit = validate1102;
+function validate1102(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -39064,11 +40995,11 @@ function validate1079(data, { instancePath = "", parentData, parentDataProperty,
       errors++;
     }
   }
-  validate1079.errors = vErrors;
+  validate1102.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestions = validate1212;
-function validate1212(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestions = validate1241;
+function validate1241(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -39446,11 +41377,11 @@ function validate1212(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1212.errors = vErrors;
+  validate1241.errors = vErrors;
   return errors === 0;
 }
-var checkWords = validate1213;
-function validate1213(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkWords = validate1242;
+function validate1242(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -39490,11 +41421,11 @@ function validate1213(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1213.errors = vErrors;
+  validate1242.errors = vErrors;
   return errors === 0;
 }
-var checkWorkQueue = validate1214;
-function validate1214(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkWorkQueue = validate1243;
+function validate1243(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -39507,7 +41438,7 @@ function validate1214(data, { instancePath = "", parentData, parentDataProperty,
     errors++;
   }
   if (!(data === "search" || data === "history")) {
-    const err1 = { instancePath, schemaPath: "components#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema596.enum }, message: "must be equal to one of the allowed values" };
+    const err1 = { instancePath, schemaPath: "components#/$defs/WorkQueue/enum", keyword: "enum", params: { allowedValues: schema624.enum }, message: "must be equal to one of the allowed values" };
     if (vErrors === null) {
       vErrors = [err1];
     } else {
@@ -39515,10 +41446,10 @@ function validate1214(data, { instancePath = "", parentData, parentDataProperty,
     }
     errors++;
   }
-  validate1214.errors = vErrors;
+  validate1243.errors = vErrors;
   return errors === 0;
 }
-var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
+var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{5}[A-Z]{2}[0-9]{7}$": "must be a HIOS plan ID of 14 characters", "^[1-9][0-9]*$": "must be an RxCUI, which is a number without leading zeros", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
 var checkAge2 = /* @__PURE__ */ listFaults(checkAge, patternWords);
 var checkAmount2 = /* @__PURE__ */ listFaults(checkAmount, patternWords);
 var checkCacheControl2 = /* @__PURE__ */ listFaults(checkCacheControl, patternWords);
@@ -39534,6 +41465,8 @@ var checkDeadLetterId2 = /* @__PURE__ */ listFaults(checkDeadLetterId, patternWo
 var checkDeadLetterPage2 = /* @__PURE__ */ listFaults(checkDeadLetterPage, patternWords);
 var checkDeadLetterSummary2 = /* @__PURE__ */ listFaults(checkDeadLetterSummary, patternWords);
 var checkDifference2 = /* @__PURE__ */ listFaults(checkDifference, patternWords);
+var checkDrugLists2 = /* @__PURE__ */ listFaults(checkDrugLists, patternWords);
+var checkDrugNames2 = /* @__PURE__ */ listFaults(checkDrugNames, patternWords);
 var checkEntityTag2 = /* @__PURE__ */ listFaults(checkEntityTag, patternWords);
 var checkEntityTags2 = /* @__PURE__ */ listFaults(checkEntityTags, patternWords);
 var checkFindPlacesQueryLimit2 = /* @__PURE__ */ listFaults(checkFindPlacesQueryLimit, patternWords);
@@ -39619,6 +41552,8 @@ export {
   checkDeadLetterPage2 as checkDeadLetterPage,
   checkDeadLetterSummary2 as checkDeadLetterSummary,
   checkDifference2 as checkDifference,
+  checkDrugLists2 as checkDrugLists,
+  checkDrugNames2 as checkDrugNames,
   checkEntityTag2 as checkEntityTag,
   checkEntityTags2 as checkEntityTags,
   checkFindPlacesQueryLimit2 as checkFindPlacesQueryLimit,
