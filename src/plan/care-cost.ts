@@ -77,42 +77,92 @@ const familyNames = {
   outOfPocketLimit: ['familyOutOfPocketLimit', 'familyOutOfPocketLimitPerPerson'],
 } as const;
 
+/** Pays for a household's care in the order given, one person after the other. */
+export class CareLedger {
+  readonly cost: CareCost = { deductible: 0, copay: 0, coinsurance: 0, notCovered: 0 };
+  readonly #benefits: PlanCard['benefits'];
+  readonly #medical: Balance;
+  readonly #drugs: Balance;
+  readonly #outOfPocket: Balance;
+  #visits = new Map<string, number>();
+
+  constructor({ limits, benefits }: Pick<PlanCard, 'limits' | 'benefits'>, householdSize: number) {
+    const open = (name: keyof typeof familyNames) => {
+      const { perPerson, family } = findLimits(limits, householdSize, name);
+      return new Balance(perPerson, family);
+    };
+    this.#benefits = benefits;
+    this.#medical = open('deductible');
+    this.#drugs = limits.drugDeductible === undefined ? this.#medical : open('drugDeductible');
+    this.#outOfPocket = open('outOfPocketLimit');
+  }
+
+  nextPerson(): void {
+    for (const balance of [this.#medical, this.#drugs, this.#outOfPocket]) balance.nextPerson();
+    this.#visits = new Map();
+  }
+
+  /** Whether the plan says what a service costs. */
+  hasTerms(service: string): boolean {
+    return this.#findBenefit(service) !== undefined;
+  }
+
+  /** Returns false, and adds nothing, if the plan does not say what the service costs. */
+  add(use: Use): boolean {
+    const { service } = use;
+    const benefit = this.#findBenefit(service);
+    if (benefit === undefined) return false;
+    const [deductible, maximum] = [this.#findDeductible(service), this.#findMaximum(benefit)];
+    let done = this.#visits.get(service) ?? 0;
+    const end = done + use.count;
+    while (done < end) {
+      const { terms, until } = findPhase(benefit, done);
+      done += pay(this.cost, terms, use, Math.min(until, end) - done, deductible, maximum);
+    }
+    this.#visits.set(service, end);
+    return true;
+  }
+
+  /** Returns the copay if the next `count` uses cost no more than that, whatever their price. */
+  findPlainCopay(service: string, count: number): number | undefined {
+    const benefit = this.#findBenefit(service);
+    if (benefit === undefined) return undefined;
+    // The last use has the worst terms.
+    const { terms } = findPhase(benefit, (this.#visits.get(service) ?? 0) + count - 1);
+    const hasDeductible = terms.deductibleApplies !== 'no' && this.#findDeductible(service).left > 0;
+    const isPlain = this.#findMaximum(benefit)?.left === 0 || !(hasDeductible || terms.coinsurance);
+    return terms.covered && isPlain ? toCents(benefit.copay ?? 0) : undefined;
+  }
+
+  #findBenefit(service: string): BenefitTerms | undefined {
+    const benefit = service === 'over-the-counter' ? notCovered : this.#benefits[service];
+    return benefit !== undefined && hasPrice(benefit) ? benefit : undefined;
+  }
+
+  #findDeductible(service: string): Balance {
+    return this.#drugs !== this.#medical && isDrug(service) ? this.#drugs : this.#medical;
+  }
+
+  #findMaximum(benefit: BenefitTerms): Balance | undefined {
+    return benefit.isExcludedFromOutOfPocketLimit ? undefined : this.#outOfPocket;
+  }
+}
+
 /**
- * Care is paid in the order given. If the plan does not say what a service costs, returns that service instead.
+ * If the plan does not say what a service costs, returns that service instead.
  *
  * @param care one list for each person who enrolls, even if it is empty
  */
 export function priceCare(
-  { limits, benefits }: Pick<PlanCard, 'limits' | 'benefits'>,
+  plan: Pick<PlanCard, 'limits' | 'benefits'>,
   care: readonly (readonly Use[])[],
 ): CareCost | { readonly unknownService: string } {
-  const open = (name: keyof typeof familyNames) => {
-    const { perPerson, family } = findLimits(limits, care.length, name);
-    return new Balance(perPerson, family);
-  };
-  const medical = open('deductible');
-  const drugs = limits.drugDeductible === undefined ? medical : open('drugDeductible');
-  const outOfPocket = open('outOfPocketLimit');
-  const cost: CareCost = { deductible: 0, copay: 0, coinsurance: 0, notCovered: 0 };
+  const ledger = new CareLedger(plan, care.length);
   for (const uses of care) {
-    for (const balance of [medical, drugs, outOfPocket]) balance.nextPerson();
-    const visits = new Map<string, number>();
-    for (const use of uses) {
-      const { service } = use;
-      const benefit = service === 'over-the-counter' ? notCovered : benefits[service];
-      if (benefit === undefined || !hasPrice(benefit)) return { unknownService: service };
-      const deductible = drugs !== medical && isDrug(service) ? drugs : medical;
-      const maximum = benefit.isExcludedFromOutOfPocketLimit ? undefined : outOfPocket;
-      let done = visits.get(service) ?? 0;
-      const end = done + use.count;
-      while (done < end) {
-        const { terms, until } = findPhase(benefit, done);
-        done += pay(cost, terms, use, Math.min(until, end) - done, deductible, maximum);
-      }
-      visits.set(service, end);
-    }
+    ledger.nextPerson();
+    for (const use of uses) if (!ledger.add(use)) return { unknownService: use.service };
   }
-  return cost;
+  return ledger.cost;
 }
 
 function hasPrice({ covered, copay, coinsurance, deductibleApplies, copayVisits }: BenefitTerms): boolean {

@@ -45,8 +45,14 @@ export function makeMarket(plans, planYear = 2027) {
 export function ask(
   plans,
   request = {},
-  { state = 'TX', planYear = 2027, market = makeMarket(plans, planYear) } = {},
+  { state = 'TX', planYear = 2027, market = makeMarket(plans, planYear), drugs } = {},
 ) {
   const people = (request.people ?? [40]).map((each) => (typeof each === 'number' ? { age: each } : each));
-  return quote({ income: 30000, ...request, people }, market, { name: 'A county', state, isAssumed: false });
+  return quote(
+    { income: 30000, ...request, people },
+    market,
+    { name: 'A county', state, isAssumed: false },
+    undefined,
+    drugs,
+  );
 }

@@ -26,7 +26,8 @@ export type AssumptionCode =
   | 'single-policies'
   | 'catastrophic-exemption'
   | 'first-quarter'
-  | 'care';
+  | 'care'
+  | 'drugs';
 
 export type PlanNoteCode = 'missing-variant' | 'unknown-ehb-share' | 'unknown-price';
 

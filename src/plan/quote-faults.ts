@@ -1,5 +1,6 @@
 import { needsCoverage } from './assistance.ts';
 import { findDefaultPrice } from './care-years.ts';
+import { maxDrugs } from './drugs/catalog.ts';
 import type { QuoteRequest } from './types.ts';
 
 /** Bounds the work of a quote, together with the number of plans in a county. */
@@ -32,6 +33,8 @@ export function findQuoteFaults(request: QuoteRequest): { pointer: string; detai
   if (people.flatMap(({ care = [] }) => care).length > maxCareEntries) {
     add('/people', `must have at most ${maxCareEntries} entries of care in all`);
   }
+  if (people.flatMap(({ drugs = [] }) => drugs).length > maxDrugs)
+    add('/people', `must have at most ${maxDrugs} drugs in all`);
   for (const [index, { care = [] }] of people.entries()) {
     for (const [entry, { service, price }] of care.entries()) {
       if ((price ?? findDefaultPrice(service)) !== undefined) continue;

@@ -1,12 +1,8 @@
 /** A plan as a quote shows it. */
-import {
-  type CareCost,
-  findHouseholdLimit,
-  findLimits,
-  priceCare,
-  sumCareCost,
-  type Use,
-} from './care-cost.ts';
+import { type CareCost, findHouseholdLimit, findLimits, sumCareCost, type Use } from './care-cost.ts';
+import type { HouseholdDrugs } from './drugs/household-drugs.ts';
+import { noteDrugs } from './drugs/notes.ts';
+import { type PricedYear, priceYear } from './drugs/price-year.ts';
 import { variantLabels } from './id.ts';
 import { fromCents } from './money.ts';
 import type { NoteOf, PlanNoteCode } from './note-codes.ts';
@@ -20,22 +16,28 @@ export type HouseholdCare = readonly (readonly Use[])[];
 
 export const netPremium = ({ premium, credit }: Offer): number => premium - credit;
 
-export function findYearlyCost(offer: Offer, cost: ReturnType<typeof priceCare>): number | undefined {
-  return 'unknownService' in cost ? undefined : yearlyCost(netPremium(offer), sumCareCost(cost));
-}
+/** It is a lower bound unless the year is complete. */
+export const findYearlyCost = (offer: Offer, { cost }: PricedYear): number =>
+  yearlyCost(netPremium(offer), sumCareCost(cost));
 
 const toAmount = (cents: number | undefined) => (cents === undefined ? undefined : fromCents(cents));
 
 export function toItem(
   offer: Offer,
   care: HouseholdCare,
+  drugs: HouseholdDrugs,
   services: readonly string[] | undefined,
 ): QuoteItem {
   const { plan } = offer;
   const { variant } = plan.kind;
   const size = care.length;
-  const cost = priceCare(plan, care);
-  const known = 'unknownService' in cost || care.every((uses) => uses.length === 0) ? undefined : cost;
+  const covered = drugs.findIn(plan);
+  const year = priceYear(plan, care, covered);
+  const hasCare = !drugs.isEmpty || care.some((uses) => uses.length > 0);
+  const known = year.isComplete && hasCare ? year.cost : undefined;
+  const hasLowerBound = !year.isComplete && !drugs.isEmpty;
+  const quoted = covered.map((drug, at) => drugs.describe(drug, plan, year.drugCosts[at]));
+  const notes = [...(listNotes(offer, year.unknownService) ?? []), ...noteDrugs(quoted)];
   const perPerson = (name: 'deductible' | 'drugDeductible' | 'outOfPocketLimit') =>
     size === 1 ? undefined : findLimits(plan.limits, size, name).perPerson;
   return {
@@ -51,7 +53,11 @@ export function toItem(
     netPremium: fromCents(netPremium(offer)),
     careCost: known && fromCents(sumCareCost(known)),
     careCostParts: known && toParts(known),
-    yearlyCost: toAmount(findYearlyCost(offer, cost)),
+    yearlyCost: year.isComplete ? fromCents(findYearlyCost(offer, year)) : undefined,
+    careCostAtLeast: hasLowerBound ? fromCents(sumCareCost(year.cost)) : undefined,
+    yearlyCostAtLeast: hasLowerBound ? fromCents(findYearlyCost(offer, year)) : undefined,
+    drugs: drugs.isEmpty ? undefined : quoted,
+    drugListDate: drugs.findList(plan)?.date,
     worstCase: toAmount(findWorstCase(plan, netPremium(offer), size)),
     deductible: findHouseholdLimit(plan, size, 'deductible'),
     deductiblePerPerson: perPerson('deductible'),
@@ -66,7 +72,7 @@ export function toItem(
     hasAdultDental: plan.hasAdultDental,
     documents: plan.documents,
     services: listServiceTerms(plan, services),
-    notes: listNotes(offer, 'unknownService' in cost ? cost.unknownService : undefined),
+    notes: notes.length === 0 ? undefined : notes,
   };
 }
 

@@ -1,6 +1,8 @@
 /** Filters, counts and sorts the offers of a quote. */
 import { groupBy } from '../lib/group-by.ts';
-import { findHouseholdLimit, priceCare } from './care-cost.ts';
+import { findHouseholdLimit } from './care-cost.ts';
+import { type HouseholdDrugs, noDrugs } from './drugs/household-drugs.ts';
+import { priceYear } from './drugs/price-year.ts';
 import { withoutVariant } from './id.ts';
 import { toMetal } from './kind.ts';
 import { toCents } from './money.ts';
@@ -16,7 +18,7 @@ export type Conditions = ReadonlyMap<keyof Filter, (offer: Offer) => boolean>;
 
 const features = ['isHsaEligible', 'isStandardized', 'hasChildDental', 'hasAdultDental'] as const;
 
-export function toConditions(filter: Filter, householdSize: number): Conditions {
+export function toConditions(filter: Filter, householdSize: number, drugs = noDrugs): Conditions {
   const { metalLevel, planType, issuer, objectId, deductibleMax, netPremiumMax } = filter;
   const conditions = new Map<keyof Filter, (offer: Offer) => boolean>();
   const addList = (
@@ -51,6 +53,8 @@ export function toConditions(filter: Filter, householdSize: number): Conditions 
     if (filter[name] !== undefined)
       conditions.set(name, ({ plan }) => (plan[name] ?? false) === filter[name]);
   }
+  if (filter.coversDrugs !== undefined)
+    conditions.set('coversDrugs', ({ plan }) => drugs.areCoveredBy(plan) === filter.coversDrugs);
   return conditions;
 }
 
@@ -66,7 +70,11 @@ export function filterOffers(
 const maxFacetValues = 50;
 
 /** Each facet ignores its own filter, so that it shows what another choice would find. */
-export function countFacets(offers: readonly Offer[], conditions: Conditions): Quote['facets'] {
+export function countFacets(
+  offers: readonly Offer[],
+  conditions: Conditions,
+  drugs = noDrugs,
+): Quote['facets'] {
   const count = (name: keyof Filter, read: (plan: PlanCard) => string | undefined) => {
     const groups = groupBy(filterOffers(offers, conditions, name), ({ plan }) => read(plan));
     return [...groups]
@@ -78,7 +86,12 @@ export function countFacets(offers: readonly Offer[], conditions: Conditions): Q
     metalLevel: count('metalLevel', ({ kind }) => kind.metal?.replace(/^./, (first) => first.toUpperCase())),
     planType: count('planType', (plan) => plan.planType),
     issuer: count('issuer', (plan) => plan.issuer),
-    features: features.flatMap((name) => count(name, (plan) => (plan[name] ? name : undefined))),
+    features: [
+      ...features.flatMap((name) => count(name, (plan) => (plan[name] ? name : undefined))),
+      ...(drugs.isEmpty
+        ? []
+        : count('coversDrugs', (plan) => (drugs.areCoveredBy(plan) ? 'coversDrugs' : undefined))),
+    ],
   };
 }
 
@@ -87,18 +100,35 @@ type Sort = NonNullable<QuoteRequest['sort']>;
 /** An unknown amount sorts last. */
 const unknown = Number.MAX_VALUE;
 
-const readers: Record<Sort, (offer: Offer, care: HouseholdCare) => number | undefined> = {
+/** In cents, and more than any year costs. Lower bounds rank after all complete costs, and in their own order. */
+const incomplete = 2 ** 52;
+
+function readYearlyCost(offer: Offer, care: HouseholdCare, drugs: HouseholdDrugs): number | undefined {
+  const year = priceYear(offer.plan, care, drugs.findIn(offer.plan));
+  if (year.isComplete) return findYearlyCost(offer, year);
+  return drugs.isEmpty ? undefined : incomplete + findYearlyCost(offer, year);
+}
+
+const readers: Record<
+  Sort,
+  (offer: Offer, care: HouseholdCare, drugs: HouseholdDrugs) => number | undefined
+> = {
   netPremium,
   premium: (offer) => offer.premium,
-  yearlyCost: (offer, care) => findYearlyCost(offer, priceCare(offer.plan, care)),
+  yearlyCost: readYearlyCost,
   worstCase: (offer, care) => findWorstCase(offer.plan, netPremium(offer), care.length),
   deductible: ({ plan }, care) => findHouseholdLimit(plan, care.length, 'deductible'),
   outOfPocketLimit: ({ plan }, care) => findHouseholdLimit(plan, care.length, 'outOfPocketLimit'),
 };
 
 /** Lowest first. Ties go by net premium, then by id; those in the yearly cost first go to the lower worst case. */
-export function sortOffers(offers: readonly Offer[], sort: Sort, care: HouseholdCare): Offer[] {
-  const read = (name: Sort, offer: Offer) => readers[name](offer, care) ?? unknown;
+export function sortOffers(
+  offers: readonly Offer[],
+  sort: Sort,
+  care: HouseholdCare,
+  drugs = noDrugs,
+): Offer[] {
+  const read = (name: Sort, offer: Offer) => readers[name](offer, care, drugs) ?? unknown;
   return offers
     .map((offer) => ({
       offer,
@@ -118,14 +148,14 @@ export function sortOffers(offers: readonly Offer[], sort: Sort, care: Household
 const pickedAmounts = ['yearlyCost', 'netPremium', 'worstCase'] as const;
 
 /** Returns the offers to start with, each with the amounts in which it is lowest. Ties go to the lower yearly cost. */
-export function pickOffers(offers: readonly Offer[], care: HouseholdCare) {
-  const byYearlyCost = sortOffers(offers, 'yearlyCost', care);
+export function pickOffers(offers: readonly Offer[], care: HouseholdCare, drugs: HouseholdDrugs) {
+  const byYearlyCost = sortOffers(offers, 'yearlyCost', care, drugs);
   const picks = new Map<Offer, (typeof pickedAmounts)[number][]>();
   for (const name of pickedAmounts) {
-    const amounts = byYearlyCost.map((offer) => readers[name](offer, care) ?? unknown);
+    const amounts = byYearlyCost.map((offer) => readers[name](offer, care, drugs) ?? unknown);
     const lowest = Math.min(...amounts);
     const offer = byYearlyCost[amounts.indexOf(lowest)];
-    if (offer !== undefined && lowest !== unknown) picks.set(offer, [...(picks.get(offer) ?? []), name]);
+    if (offer !== undefined && lowest < incomplete) picks.set(offer, [...(picks.get(offer) ?? []), name]);
   }
   return [...picks].map(([offer, lowest]) => ({ offer, lowest }));
 }

@@ -188,4 +188,10 @@ function* notePlans({ request, assistance, hidesCatastrophic }: Quoted): Notes {
       'Care is priced in network and in the order given, with 12 months of premiums. Of the limits on a benefit, only visits per year are applied. Actual prices vary.',
     ];
   }
+  if (assistance.enrollees.some(({ drugs = [] }) => drugs.length > 0)) {
+    yield [
+      'drugs',
+      "Drugs are priced after each person's other care, in addition to any prescriptions in it, and as one-month supplies. Drug lists change during the year: check the insurer's own before you enroll.",
+    ];
+  }
 }

@@ -1,6 +1,7 @@
 /** Which plans a household can buy, and what each will cost: the answer to `POST /v1/quotes`. */
 import { findAssistance } from './assistance.ts';
 import { careYears, defaultPrices, findDefaultPrice, listUses } from './care-years.ts';
+import { type DrugData, HouseholdDrugs, noDrugData } from './drugs/household-drugs.ts';
 import { withoutMixing } from './fictional.ts';
 import { law as currentLaw, type Law } from './law.ts';
 import { hasTiers, type Market, oncePerMarket } from './market.ts';
@@ -26,6 +27,7 @@ export function quote(
   stored: Market,
   county: QuotedCounty,
   law: Law = currentLaw,
+  drugData: DrugData = noDrugData,
 ): Quote {
   const market = withoutMixing(stored);
   const { zipCode, people, filter = {}, include = [], offset = 0, limit = defaultLimit } = request;
@@ -35,8 +37,9 @@ export function quote(
   const found = findOffers(request, market, place, assistance);
   const { offers, leftOut, household } = found;
   const care = enrollees.map(listUses);
-  const conditions = toConditions(filter, household.size);
-  const matching = sortOffers(filterOffers(offers, conditions), request.sort ?? 'netPremium', care);
+  const drugs = new HouseholdDrugs(people, enrollees, drugData);
+  const conditions = toConditions(filter, household.size, drugs);
+  const matching = sortOffers(filterOffers(offers, conditions), request.sort ?? 'netPremium', care, drugs);
   return {
     planYear: market.planYear,
     county: market.county,
@@ -49,12 +52,14 @@ export function quote(
       isQuoted: enrollees.includes(person),
     })),
     familyTier: hasTiers(market) ? household.tier : undefined,
-    items: matching.slice(offset, offset + limit).map((offer) => toItem(offer, care, request.services)),
+    items: matching
+      .slice(offset, offset + limit)
+      .map((offer) => toItem(offer, care, drugs, request.services)),
     total: matching.length,
     picks: include.includes('picks')
-      ? pickOffers(offers, care).map(({ offer, lowest }) => ({
+      ? pickOffers(offers, care, drugs).map(({ offer, lowest }) => ({
           lowest,
-          item: toItem(offer, care, request.services),
+          item: toItem(offer, care, drugs, request.services),
         }))
       : undefined,
     leftOut: leftOut
@@ -62,7 +67,7 @@ export function quote(
       .slice(0, maxLeftOut)
       .map(({ plan: { objectId, planName, issuer }, reason }) => ({ objectId, planName, issuer, reason })),
     leftOutTotal: leftOut.length,
-    facets: include.includes('facets') ? countFacets(offers, conditions) : undefined,
+    facets: include.includes('facets') ? countFacets(offers, conditions, drugs) : undefined,
     careYears: include.includes('careYears') ? pricedCareYears : undefined,
     defaultPrices: include.includes('careYears') ? defaultPrices : undefined,
     assumptions: listAssumptions({ request, market, place, county, law, assistance, ...found }),

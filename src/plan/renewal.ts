@@ -2,6 +2,8 @@
 import { groupBy } from '../lib/group-by.ts';
 import { findAssistance } from './assistance.ts';
 import { type Crosswalk, findSuccessor, toPlanId } from './crosswalk.ts';
+import { compareDrugs, noteChange } from './drugs/changes.ts';
+import { type DrugData, HouseholdDrugs, noDrugData } from './drugs/household-drugs.ts';
 import { isOfferedTo, priceCard } from './eligibility.ts';
 import { withoutMixing } from './fictional.ts';
 import { toHousehold } from './household.ts';
@@ -31,6 +33,8 @@ export interface RenewalMarkets {
   readonly now: Market;
   readonly before: Market;
   readonly crosswalk: Crosswalk;
+  readonly drugsNow?: DrugData;
+  readonly drugsBefore?: DrugData;
 }
 
 /**
@@ -62,6 +66,13 @@ export function renew(
   const previous = priceCurrentPlan(current, before);
   const { status, plan, offer } = findNextPlan(current.plan, now, markets.crosswalk);
   const { credit, silverVariant } = before.assistance;
+  const describeDrugs = (card: PlanCard, data = noDrugData) => {
+    const drugs = new HouseholdDrugs(request.people, now.assistance.enrollees, data);
+    return drugs.findIn(card).map((drug) => drugs.describe(drug, card));
+  };
+  const drugs = plan
+    ? compareDrugs(describeDrugs(current.plan, markets.drugsBefore), describeDrugs(plan, markets.drugsNow))
+    : [];
   return {
     status,
     detail: describeRenewal(status, current.plan, plan, now.market.planYear),
@@ -72,7 +83,9 @@ export function renew(
       ...toPrices(previous, before),
       subsidy: previous && credit && toSubsidy(credit, silverVariant, undefined),
     },
+    drugs: drugs.length === 0 ? undefined : drugs,
     notes: [
+      ...drugs.flatMap((drug) => noteChange(drug, now.market.planYear)),
       ...noteYear(previous, before),
       ...noteVariant(current.plan, before),
       ...(offer ? noteYear(offer, now) : []),

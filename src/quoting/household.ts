@@ -1,6 +1,8 @@
 /** The answer to `POST /v1/quotes`. */
 import { locate } from '../places/locate.ts';
+import { noDrugData } from '../plan/drugs/household-drugs.ts';
 import { parseObjectId } from '../plan/id.ts';
+import { law } from '../plan/law.ts';
 import { isOfKind, quote } from '../plan/quote.ts';
 import { findQuoteFaults } from '../plan/quote-faults.ts';
 import { listPreviousPlans, renew } from '../plan/renewal.ts';
@@ -11,13 +13,16 @@ import { refuse, requirePlace } from './refusals.ts';
 /** Each year that is tried as the default loads its plans. */
 const maxYearsTried = 3;
 
-/** Tells `markets` only the place and the year, and nothing about the people. Throws `Failure`. */
+/** Tells `markets` only the place, the year, and whether anyone takes a drug. Throws `Failure`. */
 export async function quoteHousehold(markets: Markets, request: QuoteRequest): Promise<Quote> {
   refuse(findQuoteFaults(request));
   const place = requirePlace(await locate(request, markets));
   const planYear = findStatedYear(request) ?? (await findDefaultYear(markets, place.county, request));
   const market = await readMarket(markets, place, planYear);
   const readBefore = () => readMarket(markets, place, planYear - 1);
+  const hasDrugs = request.people.some(({ drugs = [] }) => drugs.length > 0);
+  const readDrugs = async (year: number) => (hasDrugs ? await markets.drugs(place, year) : noDrugData);
+  const drugs = await readDrugs(planYear);
 
   let renewal: Renewal | undefined;
   if (request.currentPlan !== undefined) {
@@ -27,6 +32,8 @@ export async function quoteHousehold(markets: Markets, request: QuoteRequest): P
       now: market,
       before: await readBefore(),
       crosswalk: await markets.crosswalk(state, planYear),
+      drugsNow: drugs,
+      drugsBefore: await readDrugs(planYear - 1),
     };
     const found = renew(request, request.currentPlan, both);
     if ('fault' in found) refuse([{ pointer: '/currentPlan', detail: found.fault }]);
@@ -35,7 +42,7 @@ export async function quoteHousehold(markets: Markets, request: QuoteRequest): P
   const previousPlans = request.include?.includes('previousPlans')
     ? listPreviousPlans(request, await readBefore())
     : undefined;
-  return { ...quote(request, market, place), renewal, previousPlans };
+  return { ...quote(request, market, place, law, drugs), renewal, previousPlans };
 }
 
 function findStatedYear({ effectiveDate, planYear, currentPlan = '' }: QuoteRequest): number | undefined {

@@ -4,6 +4,7 @@ import type { County } from '../places/counties.ts';
 import type { Atlas } from '../places/locate.ts';
 import type { Crosswalk } from '../plan/crosswalk.ts';
 import type { ToMarket } from '../plan/declaration.ts';
+import type { DrugData } from '../plan/drugs/household-drugs.ts';
 import type { Market } from '../plan/market.ts';
 import type { PlanCard, RateCard } from '../plan/rate-card.ts';
 
@@ -18,6 +19,8 @@ export interface Markets extends Atlas {
   declaration(state: string, planYear: number): Promise<ToMarket>;
   /** Returns the successors, in `planYear`, of the plans of the year before. */
   crosswalk(state: string, planYear: number): Promise<Crosswalk>;
+  /** Returns at least the drug lists of the county's plans. Only a quote with drugs asks. */
+  drugs(place: County, planYear: number): Promise<DrugData>;
   /** Runs a long calculation. A server lets other requests run between its steps. */
   inTurns<Result>(steps: Iterator<void, Result>): Promise<Result>;
 }

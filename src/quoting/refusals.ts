@@ -24,3 +24,5 @@ export const foreignOrg = (): Failure =>
     'foreign-org',
     'You cannot read the plans of that organization here. Leave out org to use your own.',
   );
+
+export const noDrugNames = 'No drug names are loaded. Add a release of RxTerms.';

@@ -1,0 +1,110 @@
+/** A household's drugs in the plans of one market: whether each is covered, and as which service it is paid. */
+import { toPlanId } from '../crosswalk.ts';
+import { fromCents, toCents } from '../money.ts';
+import type { PlanCard } from '../rate-card.ts';
+import type { QuotedDrug, QuotePerson } from '../types.ts';
+import { type Catalog, defaultFills, toCatalog } from './catalog.ts';
+import { type Coverage, findCoverage, isCovered } from './coverage.ts';
+import type { DrugList, ListsByPlan } from './lists.ts';
+
+/** What is known about drugs in one market. */
+export interface DrugData {
+  readonly lists: ListsByPlan;
+  readonly catalog: Catalog;
+}
+
+export const noDrugData: DrugData = { lists: new Map(), catalog: toCatalog() };
+
+/** One person's drug in one list. */
+export interface CoveredDrug extends Coverage {
+  readonly rxcui: string;
+  /** The position among the request's people, and among those who enroll. */
+  readonly person: number;
+  readonly enrollee: number;
+  readonly fills: number;
+  /** Of one fill of what the person would take, in cents. The price of a brand is not that of its generic. */
+  readonly price: number | undefined;
+}
+
+/** In cents, or why it is unknown. */
+export type DrugCost = number | NonNullable<QuotedDrug['costUnknownReason']>;
+
+export class HouseholdDrugs {
+  readonly #data: DrugData;
+  readonly #asked: readonly Omit<CoveredDrug, keyof Coverage>[];
+  /** Most of a county's plans share their list with others. */
+  readonly #byList = new Map<DrugList | undefined, readonly CoveredDrug[]>();
+
+  constructor(people: readonly QuotePerson[], enrollees: readonly QuotePerson[], data: DrugData) {
+    this.#data = data;
+    let person = -1;
+    this.#asked = enrollees.flatMap((each, enrollee) => {
+      person = people.indexOf(each, person + 1);
+      return (each.drugs ?? []).map(({ rxcui, fills = defaultFills, price }) => ({
+        rxcui,
+        person,
+        enrollee,
+        fills,
+        price: price === undefined ? undefined : toCents(price),
+      }));
+    });
+  }
+
+  get isEmpty(): boolean {
+    return this.#asked.length === 0;
+  }
+
+  findList(plan: PlanCard): DrugList | undefined {
+    return this.isEmpty ? undefined : this.#data.lists.get(toPlanId(plan));
+  }
+
+  /** Returns the drugs in the order of the request. */
+  findIn(plan: PlanCard): readonly CoveredDrug[] {
+    const list = this.findList(plan);
+    let drugs = this.#byList.get(list);
+    if (drugs === undefined) {
+      drugs = this.#asked.map(({ rxcui, person, enrollee, fills, price }) => {
+        const { coverage, listing, alternative } = findCoverage(rxcui, list, this.#data.catalog);
+        const ownPrice = coverage === 'generic-listed' ? undefined : price;
+        return { rxcui, person, enrollee, fills, price: ownPrice, coverage, listing, alternative };
+      });
+      this.#byList.set(list, drugs);
+    }
+    return drugs;
+  }
+
+  areCoveredBy(plan: PlanCard): boolean {
+    return this.findIn(plan).every(isCovered);
+  }
+
+  /** Returns a drug as a quote shows it. */
+  describe(drug: CoveredDrug, plan: PlanCard, cost?: DrugCost): QuotedDrug {
+    const { person, rxcui, coverage, listing, alternative } = drug;
+    const { drugs } = this.#data.catalog;
+    return {
+      person,
+      rxcui,
+      name: drugs.get(rxcui)?.name,
+      coverage,
+      alternative:
+        alternative === undefined ? undefined : { rxcui: alternative, name: drugs.get(alternative)?.name },
+      tier: listing?.tiers.join(', ') || undefined,
+      service: findService(drug, plan),
+      needsPriorAuthorization: listing?.needsPriorAuthorization,
+      needsStepTherapy: listing?.needsStepTherapy,
+      hasQuantityLimit: listing?.hasQuantityLimit,
+      cost: typeof cost === 'number' ? fromCents(cost) : undefined,
+      costUnknownReason: typeof cost === 'string' ? cost : undefined,
+    };
+  }
+}
+
+export const noDrugs = new HouseholdDrugs([], [], noDrugData);
+
+/** Returns the benefit that pays for a drug, if its tier says which. */
+export function findService({ listing }: Coverage, { benefits }: PlanCard): string | undefined {
+  if (listing === undefined || listing.price === 'free') return undefined;
+  const { price } = listing;
+  // A tier with a single meaning keeps it in a plan that states no price for it.
+  return price.length === 1 ? price[0] : price.find((service) => benefits[service] !== undefined);
+}

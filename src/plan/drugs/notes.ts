@@ -1,0 +1,47 @@
+/** What the shopper should know about their drugs in one plan. */
+import type { Note, QuotedDrug } from '../types.ts';
+
+export const nameDrug = ({ name, rxcui }: Pick<QuotedDrug, 'name' | 'rxcui'>): string =>
+  name ?? `RxCUI ${rxcui}`;
+
+const restrictions = [
+  ['needsPriorAuthorization', 'prior authorization'],
+  ['needsStepTherapy', 'step therapy'],
+  ['hasQuantityLimit', 'quantity limit'],
+] as const;
+
+export const listRestrictions = (
+  drug: QuotedDrug,
+  isWanted = (_: (typeof restrictions)[number][0]) => true,
+) => restrictions.filter(([flag]) => drug[flag] && isWanted(flag)).map(([, name]) => name);
+
+const reasons: Record<NonNullable<QuotedDrug['costUnknownReason']>, string> = {
+  'needs-price': 'Add the full price of one fill.',
+  'needs-generic-price': "It depends on the generic's price. Add the generic instead, with its price.",
+  'unknown-tier': "The name of its tier does not say which of the plan's prices applies.",
+  'unknown-cost-sharing': 'This plan states no price for its tier.',
+  'unknown-coverage': "Check the insurer's drug list to see whether it is covered.",
+};
+
+/** Such a note says in words what the `drugs` of a plan or a renewal have as values. */
+export const isDrugNote = ({ code }: Note): boolean => code.startsWith('drug-');
+
+export function noteDrugs(drugs: readonly QuotedDrug[]): Note[] {
+  const notes: Note[] = [];
+  for (const drug of drugs) {
+    const { coverage, alternative, costUnknownReason } = drug;
+    if (coverage === 'generic-listed') {
+      const text = `This plan lists only the generic of ${nameDrug(drug)}. The cost assumes that you switch to it.`;
+      notes.push({ code: 'drug-generic-listed', text });
+    } else if (coverage === 'not-listed') {
+      const brand = alternative === undefined ? '' : ` Its brand, ${nameDrug(alternative)}, is.`;
+      const text = `${nameDrug(drug)} is not on this plan's drug list, so its full price comes on top of the out-of-pocket maximum.${brand}`;
+      notes.push({ code: 'drug-not-listed', text });
+    }
+    if (costUnknownReason !== undefined) {
+      const text = `The cost of ${nameDrug(drug)} is unknown. ${reasons[costUnknownReason]}`;
+      notes.push({ code: 'drug-cost-unknown', text });
+    }
+  }
+  return notes;
+}
