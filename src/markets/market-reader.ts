@@ -4,6 +4,7 @@ import type { RateCard } from '../plan/rate-card.ts';
 import type { Markets } from '../quoting/markets.ts';
 import { CountyCards } from './county-cards.ts';
 import { CountyYears } from './county-years.ts';
+import { OrgDrugNames, StateDrugLists } from './drug-entries.ts';
 import type { Entry } from './entry.ts';
 import type { Holding, Lane } from './holding.ts';
 import { noYear } from './sale.ts';
@@ -64,6 +65,11 @@ export class MarketReader {
         const key = `crosswalk ${state} ${planYear} ${declarations}`;
         return (await this.#get(key, () => new StateCrosswalk({ org, state, planYear }))).rows;
       },
+      drugs: async ({ state }, planYear) => {
+        const key = `drug-lists ${state} ${planYear} ${declarations}`;
+        const { byPlan } = await this.#get(key, () => new StateDrugLists({ org, state, planYear }));
+        return { lists: byPlan, catalog: (await this.drugNames(org)).catalog };
+      },
       zipCodes: loadZipCodes,
       countiesOf: async (state, zipCode) => {
         const key = `zip-codes ${state} ${declarations}`;
@@ -71,6 +77,10 @@ export class MarketReader {
       },
       inTurns: (steps) => inTurns(steps, asker.signal),
     };
+  }
+
+  drugNames(org: string): Promise<OrgDrugNames> {
+    return this.#get(`drug-names ${this.#deps.declarations}`, () => new OrgDrugNames(org));
   }
 
   async #get<Kind extends Entry>(key: string, create: () => Kind, lane: Lane = 'counties'): Promise<Kind> {

@@ -22,22 +22,33 @@ export async function writeDeclaration(store: Store, name: MarketName, given: De
   const args = parts.flatMap((part) =>
     given[part] === undefined ? [] : [toField(name, part), JSON.stringify(given[part])],
   );
+  return await writeMarketData(store, 'declare_market', name.org, args, {
+    what: 'declarations',
+    limit:
+      "An organization's market declarations are limited to 1,000 lists and 64 MiB. Remove those of earlier years by sending empty lists.",
+  });
+}
+
+/** Writes what bypasses the stream of changes, and returns the number of the write. Throws `Failure`. */
+export async function writeMarketData(
+  store: Store,
+  name: 'declare_market' | 'write_drugs',
+  org: string,
+  args: readonly string[],
+  { what, limit }: { readonly what: string; readonly limit: string },
+): Promise<string> {
   await refreshMemory(store);
   const tight = isMemoryTight(store.memory) ? '1' : '';
-  const answer = await call(store, 'declare_market', name.org, tight, ...args).catch((error: unknown) => {
+  const answer = await call(store, name, org, tight, ...args).catch((error: unknown) => {
     if (!isConnectionFault(error) || wasNeverSent(error)) throw asFailure(error);
-    throw outcomeUnknown('It is safe to send the declaration again.', error);
+    throw outcomeUnknown('It is safe to send the request again.', error);
   });
   if (answer === 'memory') {
-    const detail =
-      'The store is almost full, so declarations cannot grow. Delete plans or earlier declarations.';
+    const detail = `The store is almost full, so ${what} cannot grow. Delete plans or earlier ${what}.`;
     throw new Failure('unavailable', detail, { retryAfterS: 30 });
   }
-  if (answer !== 'limit') return String(answer);
-  throw new Failure(
-    'body-too-large',
-    "An organization's market declarations are limited to 1,000 lists and 64 MiB. Remove those of earlier years by sending empty lists.",
-  );
+  if (answer === 'limit') throw new Failure('body-too-large', limit);
+  return String(answer);
 }
 
 /** Returns the parts that are declared. Throws `Failure('unavailable')`. */

@@ -52,6 +52,7 @@ test('with a public organization, only these operations work without one', async
   expect(await findAdmitted(open.url)).toEqual([
     'createQuote',
     'findPlaces',
+    'getDrugNames',
     'getPlan',
     'listPlans',
     'suggest',

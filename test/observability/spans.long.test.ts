@@ -78,6 +78,36 @@ test.each([
   expect(JSON.stringify(spans)).not.toMatch(/48271\.93|rare-condition/);
 });
 
+test('no span, log line or metric has the name or the code of a drug', async () => {
+  const [name, rxcui] = ['Rarezumab', '97531864'];
+  const names = { items: [{ name, products: [{ rxcui }] }] };
+  const toQuote = (drug: object) => ({ ...household, people: [{ age: 40, drugs: [drug] }] });
+  const statuses: number[] = [];
+  let traceId = '';
+  for (const [method, path, body] of [
+    ['PUT', '/v1/drug-names', names],
+    ['GET', '/v1/drug-names', undefined],
+    ['POST', '/v1/quotes', toQuote({ rxcui })],
+    ['POST', '/v1/quotes', toQuote({ rxcui: name })],
+    ['POST', '/v1/quotes', toQuote({ [name]: rxcui })],
+  ] as const) {
+    traceId = newTraceId();
+    const headers = { traceparent: `00-${traceId}-00f067aa0ba902b7-01` };
+    statuses.push((await call(method, path, { base: planbase.roles.api.url, headers, body })).status);
+  }
+  expect(statuses).toEqual([204, 200, 200, 422, 422]);
+  const readLog = () => JSON.stringify(planbase.roles.api.log());
+  await until(
+    'the last request is recorded',
+    30_000,
+    async () => findSpans(traceId).length > 0 && readLog().includes(traceId),
+  );
+  const metrics = await (await fetch(`${planbase.roles.api.url}/metrics`)).text();
+  expect(metrics).toContain('getDrugNames');
+  for (const text of [JSON.stringify(spans), readLog(), metrics])
+    expect(text).not.toMatch(/Rarezumab|97531864/);
+});
+
 test('a burst of writes has spans for separate refreshes', async () => {
   const created = await Promise.all(Array.from({ length: 100 }, () => planbase.create(newPlan())));
   expect(created.every(({ status }) => status === 201)).toBe(true);

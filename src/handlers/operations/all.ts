@@ -13,6 +13,7 @@ import {
   redriveDeadLetters,
 } from './dead-letters.ts';
 import { deletePlan } from './delete-plan.ts';
+import { getDrugLists, getDrugNames, replaceDrugLists, replaceDrugNames } from './drugs.ts';
 import { exportPlans } from './export-plans.ts';
 import { findPlaces } from './find-places.ts';
 import { getDifference } from './get-difference.ts';
@@ -57,6 +58,10 @@ export const handlers: Handlers<Context> = {
   createGroupQuote,
   getMarket,
   declareMarket,
+  getDrugLists,
+  replaceDrugLists,
+  getDrugNames,
+  replaceDrugNames,
   searchPlans,
   listRevisions,
   getRevision,

@@ -1,0 +1,47 @@
+import { findListFaults } from '../../plan/drugs/lists.ts';
+import { noDrugNames } from '../../quoting/refusals.ts';
+import { Json, problem } from '../../routes/answer.ts';
+import type { Handlers } from '../../routes/generated/handlers.ts';
+import { readDrugLists, writeDrugLists, writeDrugNames } from '../../store/drugs.ts';
+import type { Context } from '../context.ts';
+import { acquireSlot } from '../limits.ts';
+import { chooseOrg } from './markets.ts';
+
+/** `GET` and `HEAD /v1/markets/{state}/{planYear}/drug-lists/{issuerId}` */
+export const getDrugLists: Handlers<Context>['getDrugLists'] = async (request, context) => {
+  const { params, query, principal } = request;
+  const org = chooseOrg(context, principal, query.org);
+  using _slot = acquireSlot(context, 'searches', request);
+  const json = await readDrugLists(context.store, { ...params, org }, params.issuerId);
+  if (json !== undefined) return { status: 200, headers: {}, body: new Json<never>(json) };
+  return problem('not-found', { detail: 'This insurer has no drug lists in this state and plan year.' });
+};
+
+/** `PUT /v1/markets/{state}/{planYear}/drug-lists/{issuerId}` */
+export const replaceDrugLists: Handlers<Context>['replaceDrugLists'] = async (request, context) => {
+  const { params, query, principal, body } = request;
+  const org = chooseOrg(context, principal, query.org);
+  const errors = findListFaults(body, params.issuerId, params.state);
+  if (errors.length > 0)
+    return problem('invalid-body', { detail: 'Fix the problems listed in `errors`.', errors });
+  const token = await writeDrugLists(context.store, { ...params, org }, params.issuerId, body);
+  context.markets.noteDeclaration(org, token);
+  return { status: 204, headers: { 'change-token': token } };
+};
+
+/** `GET` and `HEAD /v1/drug-names` */
+export const getDrugNames: Handlers<Context>['getDrugNames'] = async (request, context) => {
+  const org = chooseOrg(context, request.principal, request.query.org);
+  const slot = () => acquireSlot(context, 'searches', request);
+  const { json } = await (await context.markets.open(org, undefined, request, slot)).drugNames(org);
+  if (json !== undefined) return { status: 200, headers: {}, body: new Json<never>(json) };
+  return problem('not-found', { detail: noDrugNames });
+};
+
+/** `PUT /v1/drug-names` */
+export const replaceDrugNames: Handlers<Context>['replaceDrugNames'] = async (request, context) => {
+  const org = chooseOrg(context, request.principal, request.query.org);
+  const token = await writeDrugNames(context.store, org, request.body);
+  context.markets.noteDeclaration(org, token);
+  return { status: 204, headers: { 'change-token': token } };
+};

@@ -1,0 +1,56 @@
+/** Only quotes with drugs load these. No change of a plan affects them. */
+import { type Catalog, toCatalog } from '../plan/drugs/catalog.ts';
+import { type DrugList, openLists } from '../plan/drugs/lists.ts';
+import { listDrugInsurers, readDrugLists, readDrugNames } from '../store/drugs.ts';
+import type { MarketName } from '../store/markets.ts';
+import type { Entry, Source } from './entry.ts';
+
+/** The drug lists of one state and year. */
+export class StateDrugLists implements Entry {
+  readonly #name: MarketName;
+  readonly byPlan = new Map<string, DrugList>();
+  bytes = 0;
+  readonly places = [];
+  readonly plans = new Map();
+
+  constructor(name: MarketName) {
+    this.#name = name;
+  }
+
+  async load({ store, signal }: Source): Promise<void> {
+    for (const issuerId of await listDrugInsurers(store, this.#name)) {
+      signal.throwIfAborted();
+      const json = await readDrugLists(store, this.#name, issuerId);
+      if (json === undefined) continue;
+      const lists = openLists(JSON.parse(json));
+      for (const [planId, list] of lists) this.byPlan.set(planId, list);
+      // An opened list has its own meaning for each of its terms.
+      this.bytes += 2 * json.length + 100 * lists.size + 10_000 * new Set(lists.values()).size;
+    }
+  }
+
+  apply(): void {}
+}
+
+export class OrgDrugNames implements Entry {
+  readonly #org: string;
+  json: Uint8Array<ArrayBuffer> | undefined;
+  catalog: Catalog = toCatalog();
+  bytes = 0;
+  readonly places = [];
+  readonly plans = new Map();
+
+  constructor(org: string) {
+    this.#org = org;
+  }
+
+  async load({ store }: Source): Promise<void> {
+    const json = await readDrugNames(store, this.#org);
+    if (json === undefined) return;
+    this.json = new TextEncoder().encode(json);
+    this.catalog = toCatalog(JSON.parse(json));
+    this.bytes = 2 * json.length + 200 * this.catalog.drugs.size;
+  }
+
+  apply(): void {}
+}

@@ -1,0 +1,52 @@
+-- Drug lists and drug names. Like declarations, they are not in the stream of changes, and a write raises the
+-- organization's number in `markets`.
+--
+-- `drugs:<org>`  hash: <state>:<year>:<insurer> -> the insurer's lists as JSON; `names` -> the names as JSON
+
+do
+  local MAX_FIELDS = 5000
+  local MAX_BYTES = 256 * 1024 * 1024
+  -- A quote loads a whole market.
+  local MAX_MARKET_FIELDS = 100
+  local MAX_MARKET_BYTES = 16 * 1024 * 1024
+
+  -- ARGV: org, '1' if memory is tight (or empty), field, and its JSON, or empty to remove it. Returns like
+  -- `declare_market`.
+  function api.write_drugs(_, args)
+    local key, field, json = ROOT .. 'drugs:' .. args[1], args[3], args[4]
+    if json == '' then
+      redis.call('HDEL', key, field)
+    else
+      local market = field:sub(1, 8)
+      local fields, bytes, market_fields, market_bytes = 1, #json, 1, #json
+      for _, other in ipairs(redis.call('HKEYS', key)) do
+        if other ~= field then
+          local size = redis.call('HSTRLEN', key, other)
+          fields, bytes = fields + 1, bytes + size
+          if other:sub(1, 8) == market then market_fields, market_bytes = market_fields + 1, market_bytes + size end
+        end
+      end
+      if fields > MAX_FIELDS or bytes > MAX_BYTES then return 'limit' end
+      if market_fields > MAX_MARKET_FIELDS or market_bytes > MAX_MARKET_BYTES then return 'limit' end
+      if args[2] == '1' and #json > redis.call('HSTRLEN', key, field) then return 'memory' end
+      redis.call('HSET', key, field, json)
+    end
+    local number = digits(next_number())
+    redis.call('HSET', ROOT .. 'markets', args[1], number)
+    return number
+  end
+
+  -- ARGV: org and field. Returns its JSON, or nil.
+  function api.read_drugs(_, args)
+    return redis.call('HGET', ROOT .. 'drugs:' .. args[1], args[2])
+  end
+
+  -- ARGV: org, and <state>:<year>: of a market. Returns the fields of its insurers.
+  function api.list_drugs(_, args)
+    local fields = {}
+    for _, field in ipairs(redis.call('HKEYS', ROOT .. 'drugs:' .. args[1])) do
+      if field:sub(1, 8) == args[2] then fields[#fields + 1] = field end
+    end
+    return fields
+  end
+end
