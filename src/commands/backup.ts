@@ -13,8 +13,8 @@ export const backup = defineCommand(
   'back up all plans and their history',
   {
     purpose:
-      'Writes a point-in-time backup of the store to a folder: plans, history, market declarations, idempotency ' +
-      'keys, dead letters, and the change feed. Writes can continue while it runs. If the folder has an earlier ' +
+      'Writes a point-in-time backup of the store to a folder: plans, history, market declarations, drug lists, ' +
+      'idempotency keys, dead letters, and the change feed. Writes can continue while it runs. If the folder has an earlier ' +
       'backup, this one replaces it and adds only the new history. See docs/backup.md.',
     operands: [['DIR', 'The folder. It is created if necessary.']],
     exitCodes:

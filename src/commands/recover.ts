@@ -63,8 +63,8 @@ async function list(engines: Engines, signal: AbortSignal): Promise<number> {
 function describeDeclarations(undeclared: readonly MarketName[]): string {
   const markets = undeclared.map(({ org, state, planYear }) => `  ${org}  ${state} ${planYear}`);
   return [
-    'Market declarations, crosswalks, and ZIP code tables are not in the history. If Redis lost data, those made ' +
-      'after the last backup are gone.',
+    'Market declarations, crosswalks, ZIP code tables, and drug lists are not in the history. If Redis lost data, ' +
+      'those made after the last backup are gone.',
     ...(markets.length > 0
       ? ['These markets have silver plans but no declaration, so they have no tax credit:']
       : []),

@@ -209,27 +209,34 @@ export async function restoreLetter(store: Store, { fields }: LetterRecord): Pro
   await patiently(() => call(store, 'restore', 'letter', ...fields));
 }
 
-/** One part of a market declaration. */
+/** One part of a market declaration; or an insurer's drug lists, or the drug names. */
 export interface MarketRecord {
-  readonly kind: 'market';
+  readonly kind: 'market' | 'drugs';
   readonly org: string;
   readonly field: string;
   readonly value: string;
 }
 
-/** Yields all market declarations, one part at a time. Throws `Failure('unavailable')`. */
+const hashes = [
+  ['market', 'markets'],
+  ['drugs', 'drugs'],
+] as const;
+
+/** Yields all market declarations and drug data, one part at a time. Throws `Failure('unavailable')`. */
 export async function* readMarkets({ redis, names }: Store): AsyncGenerator<readonly MarketRecord[]> {
   for (const org of await patiently(() => redis.hkeys(names.key('markets')))) {
-    const key = names.key(`markets:${org}`);
-    for (const field of await patiently(() => redis.hkeys(key))) {
-      const value = await patiently(() => redis.hget(key, field));
-      if (value !== null) yield [{ kind: 'market', org, field, value }];
+    for (const [kind, hash] of hashes) {
+      const key = names.key(`${hash}:${org}`);
+      for (const field of await patiently(() => redis.hkeys(key))) {
+        const value = await patiently(() => redis.hget(key, field));
+        if (value !== null) yield [{ kind, org, field, value }];
+      }
     }
   }
 }
 
-export async function restoreMarket(store: Store, { org, field, value }: MarketRecord): Promise<void> {
-  await patiently(() => call(store, 'restore', 'market', org, field, value));
+export async function restoreMarket(store: Store, { kind, org, field, value }: MarketRecord): Promise<void> {
+  await patiently(() => call(store, 'restore', kind, org, field, value));
 }
 
 /** Opens the restored store. Throws `Failure('unavailable')`. */

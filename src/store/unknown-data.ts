@@ -9,9 +9,9 @@ const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/
 
 /** The first part of every key in docs/protocol.md, and `holdings`, which releases up to b7f022f6 may have left. */
 export const keyKinds = words(`
-  awaited backfill body buckets changes claims commit dead-letter dead-letters drift failed gauges holdings idempotency
-  idempotency-keys lease leaving losses lost markets objects pauses pending plan plans positions reasons rebuild rebuilds
-  rejections repair reserved settings state turns`);
+  awaited backfill body buckets changes claims commit dead-letter dead-letters drift drugs failed gauges holdings
+  idempotency idempotency-keys lease leaving losses lost markets objects pauses pending plan plans positions reasons
+  rebuild rebuilds rejections repair reserved settings state turns`);
 
 /** The hashes of which a backup reads single fields. Only releases up to b7f022f6 wrote `redrive`. */
 const hashFields = new Map([

@@ -15,10 +15,12 @@ import { readManifest, readRecords, verifyFiles } from '../../src/maintenance/ba
 import { writeToStore } from '../../src/maintenance/backup/restore.ts';
 import { findUnknown } from '../../src/maintenance/backup/unknown-records.ts';
 import { Names } from '../../src/names.ts';
+import { names as drugNames, makeLists } from '../../src/plan/drugs/drugs.fixture.ts';
 import { listNodes } from '../../src/plan/tree.ts';
 import { beginRestore, finishRestore } from '../../src/store/backup.ts';
 import { closeStore, openStore, type Store, untilReady } from '../../src/store/connection.ts';
 import { listDeadLetters } from '../../src/store/dead-letters.ts';
+import { readDrugLists, readDrugNames, writeDrugLists, writeDrugNames } from '../../src/store/drugs.ts';
 import { identifyStore, readBirth } from '../../src/store/identity.ts';
 import { takeLease, trim } from '../../src/store/indexing/changes.ts';
 import { readPlan as readStored } from '../../src/store/reads.ts';
@@ -118,6 +120,17 @@ test('a backup during writes has the state at its end', async () => {
   await finishRestore(copy);
   expect(await contents(copy)).toEqual(await contents(store));
   expect(await readStream(copy)).toEqual(await readStream(store));
+});
+
+test('drug lists and names are restored', async () => {
+  const market = { org: 'o', state: 'TX', planYear: 2027 };
+  const lists = makeLists({ '11111TX0010001': [[7, 'GENERIC']] });
+  await writeDrugLists(store, market, '11111', lists);
+  await writeDrugNames(store, 'o', drugNames);
+  await write(await read());
+  await finishRestore(copy);
+  const restored = [await readDrugLists(copy, market, '11111'), await readDrugNames(copy, 'o')];
+  expect(restored).toEqual([JSON.stringify(lists), JSON.stringify(drugNames)]);
 });
 
 test('an interrupted restore can only be continued, and blocks the store', async () => {

@@ -40,7 +40,7 @@ import {
  * - every change that is still in the stream, from its first position to the last one;
  * - plans that have not changed since the first position. The changes are followed while these plans are read, so a plan
  *   that changes then is in the backup all the same;
- * - idempotency keys, dead letters and market declarations, read at the end;
+ * - idempotency keys, dead letters, market declarations and drug data, read at the end;
  * - the history up to the first position, which is complete: the stream drops a change only when the history has it.
  *
  * A restore writes plans and changes again in the order in which they were read.

@@ -165,7 +165,7 @@ export async function writeToStore(store: Store, records: readonly BackupRecord[
   for (const record of records) {
     if (record.kind === 'key') await restoreKey(store, record);
     else if (record.kind === 'letter') await restoreLetter(store, record);
-    else if (record.kind === 'market') await restoreMarket(store, record);
+    else if (record.kind === 'market' || record.kind === 'drugs') await restoreMarket(store, record);
   }
 }
 

@@ -27,6 +27,8 @@ const market = (part, list) => ({
   field: `TX:2026:${part}`,
   value: JSON.stringify(list),
 });
+const drugs = (field, value) => ({ kind: 'drugs', org: 'o', field, value: JSON.stringify(value) });
+const lists = { date: '2026-01-01', rxcuiSteps: [], terms: [], lists: [] };
 const fields = ['id', 'search', 'p', '7', '{}', '{}'];
 
 test('all known records are accepted, also a plan that only an older version allowed', async () => {
@@ -37,6 +39,8 @@ test('all known records are accepted, also a plan that only an older version all
     { kind: 'key', name: 'n', value: '{}' },
     { kind: 'letter', fields },
     market('crosswalk', [{ from: 'a', to: 'b' }]),
+    drugs('TX:2026:11111', lists),
+    drugs('names', { items: [] }),
   ]);
   expect(unknown).toBeUndefined();
 });
@@ -52,6 +56,8 @@ test.each([
   ['/planCostShares in revision 7', plan({ planCostShares: { tiers: [] } })],
   ['/offeredTo in revision 7', plan({ offeredTo: 'pets' })],
   ['/carriers in the market TX 2026 of o', market('carriers', ['a'])],
+  ['/stars in the drug data TX:2026:11111 of o', drugs('TX:2026:11111', { ...lists, stars: 4 })],
+  ['the drug data prices of o', drugs('prices', {})],
   ['/crosswalk/0/since in the market TX 2026 of o', market('crosswalk', [{ from: 'a', since: 1 }])],
 ])('%s is unknown', async (unknown, record) => {
   expect(await check([plan(), record])).toStartWith(unknown);

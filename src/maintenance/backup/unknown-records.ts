@@ -4,7 +4,14 @@
  * and are restored.
  */
 import { join } from 'node:path';
-import { type Check, checkMarketDeclaration, checkPlan } from '../../routes/generated/validators.js';
+import {
+  type Check,
+  checkDrugLists,
+  checkDrugNames,
+  checkMarketDeclaration,
+  checkPlan,
+} from '../../routes/generated/validators.js';
+import type { MarketRecord } from '../../store/backup.ts';
 import { operations, type Revision, type StatedByClient } from '../../store/feed/stream.ts';
 import type { BackupRecord } from './backup.ts';
 import { fileNames, type Manifest, readRecords } from './folder.ts';
@@ -38,6 +45,7 @@ const ofRecords: { readonly [Each in BackupRecord as Each['kind']]: Names<Each> 
   key: { kind: true, name: true, value: true },
   letter: { kind: true, fields: true },
   market: { kind: true, org: true, field: true, value: true },
+  drugs: { kind: true, org: true, field: true, value: true },
 };
 const ofStated: Names<StatedByClient> = { onBehalfOf: true, reason: true };
 const letterFields = 6;
@@ -76,11 +84,7 @@ function findInRecord(record: BackupRecord): string | undefined {
   if (property !== undefined || record.kind === 'key') return property;
   if (record.kind === 'letter')
     return record.fields.length > letterFields ? 'an extra field of a dead letter' : undefined;
-  if (record.kind === 'market') {
-    const [state, year, ...part] = record.field.split(':');
-    const declaration = { [part.join(':')]: JSON.parse(record.value) };
-    return findFault(checkMarketDeclaration, declaration, `the market ${state} ${year} of ${record.org}`);
-  }
+  if ('field' in record) return findInMarket(record);
   const where = `revision ${record.revision} of the plan ${record.plan}`;
   if (record.kind === 'change' && !operations.has(record.operation))
     return `the operation ${record.operation} in ${where}`;
@@ -88,6 +92,17 @@ function findInRecord(record: BackupRecord): string | undefined {
     findProperty(record.statedByClient ?? {}, ofStated, where) ??
     (record.body === undefined ? undefined : findFault(checkPlan, JSON.parse(record.body), where))
   );
+}
+
+function findInMarket({ kind, org, field, value }: MarketRecord): string | undefined {
+  const [state, year, ...part] = field.split(':');
+  if (kind === 'market') {
+    const declaration = { [part.join(':')]: JSON.parse(value) };
+    return findFault(checkMarketDeclaration, declaration, `the market ${state} ${year} of ${org}`);
+  }
+  const where = `the drug data ${field} of ${org}`;
+  if (field === 'names') return findFault(checkDrugNames, JSON.parse(value), where);
+  return /^\d{5}$/.test(part.join(':')) ? findFault(checkDrugLists, JSON.parse(value), where) : where;
 }
 
 function findProperty(value: object, known: object, where: string): string | undefined {

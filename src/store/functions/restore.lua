@@ -36,14 +36,16 @@ do
     redis.call('HDEL', STATE, 'restoring')
   end
 
-  -- args: org, field and JSON of one part of a market declaration.
-  local function write_market(args)
-    redis.call('HSET', ROOT .. 'markets:' .. args[1], args[2], args[3])
-    redis.call('HSET', ROOT .. 'markets', args[1], '0')
+  -- Returns the step for one of an organization's hashes. args: org, field and JSON.
+  local function write_field(hash)
+    return function(args)
+      redis.call('HSET', ROOT .. hash .. args[1], args[2], args[3])
+      redis.call('HSET', ROOT .. 'markets', args[1], '0')
+    end
   end
 
-  local steps = { begin = begin, revisions = write_revisions, letter = write_letter, market = write_market,
-    finish = finish }
+  local steps = { begin = begin, revisions = write_revisions, letter = write_letter, market = write_field('markets:'),
+    drugs = write_field('drugs:'), finish = finish }
 
   -- ARGV: step, and its arguments.
   function api.restore(_, args)
