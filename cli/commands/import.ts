@@ -14,7 +14,8 @@ export const importPlans = defineCommand(
     purpose:
       'Imports plans through the API. It reads JSON (one plan per line, or an array) of any size, in UTF-8 or UTF-16, ' +
       'plain or gzipped; CSV or xlsx tables with one row per benefit; and the CMS Public Use Files, whose plans it ' +
-      'declares to be the whole market for their state and year. It ends when the plans are stored. Quotes include ' +
+      "declares to be the whole market for their state and year. It also reads insurers' drug lists (drugs.json) and RxTerms, which replace the earlier ones. " +
+      'It ends when the plans are stored. Quotes include ' +
       'them right away; search follows, and on a terminal the command shows how far it is. ' +
       'To resume after an interruption, run the same command again. Unreadable cells are listed in ' +
       '<file>.unreadable.ndjson, and rejected lines with their errors in <file>.failed.ndjson.',
@@ -43,6 +44,7 @@ export const importPlans = defineCommand(
       'import plans.xlsx --replace',
       'import plans.xlsx --org example.com --out plans.ndjson',
       'import plan-attributes-puf.csv benefits-and-cost-sharing-puf.csv --state TX',
+      'import drugs.json RxTerms202611.zip',
       'import - --replace < plans.ndjson',
     ],
   },

@@ -1,6 +1,7 @@
 import type { Line } from '../../src/json/lines.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import { type ChangeLine, describeChanges, writeLine } from '../../src/plan/describe.ts';
+import type { Plan } from '../../src/plan/types.ts';
 import { describeDeclaration } from '../../src/plan-files/declarations.ts';
 import type { Step } from '../../src/plan-files/steps.ts';
 import type { ExportedPlans } from './exported-plans.ts';
@@ -43,12 +44,16 @@ export async function printComparisons(
 }
 
 /** Compares the plans of tables. */
-export async function* compareSteps(steps: AsyncIterable<Step>): AsyncGenerator<Comparison> {
+export async function* compareSteps(
+  steps: AsyncIterable<Step>,
+  onPlan?: (plan: Plan) => void,
+): AsyncGenerator<Comparison> {
   for await (const step of steps) {
     if (step.kind === 'declaration')
       console.error(toPrintable(`Would declare for ${describeDeclaration(step.declaration)}.`));
     if (step.kind !== 'decision') continue;
     const { kind, objectId, plan, former, notes } = step.decision;
+    if (plan !== undefined) onPlan?.(plan);
     const { planName } = former ?? plan ?? {};
     yield {
       kind,
@@ -63,6 +68,7 @@ export async function* compareSteps(steps: AsyncIterable<Step>): AsyncGenerator<
 export async function* compareLines(
   lines: AsyncIterable<Line>,
   stored: ExportedPlans,
+  onPlan?: (plan: Plan) => void,
 ): AsyncGenerator<Comparison> {
   for await (const { number, bytes } of lines) {
     const line = readPlanLine(bytes);
@@ -75,6 +81,7 @@ export async function* compareLines(
       yield { kind: await stored.compareDeletion(objectId, revision), text: objectId };
       continue;
     }
+    onPlan?.(plan);
     const found = await stored.find(objectId, plan);
     if (found === undefined) yield { kind: 'new', text: objectId };
     else if (found.isSame) yield { kind: 'unchanged', text: objectId };

@@ -29,7 +29,10 @@ export async function importJson(paths: readonly string[], options: ImportOption
     // Loads the validators, which would delay every command.
     const { compareLines, printComparisons } = await import('./compare-plans.ts');
     const stored = new ExportedPlans(api, signal);
-    code = await unlessAborted(signal, printComparisons(compareLines(plans.lines(), stored), stored));
+    code = await unlessAborted(
+      signal,
+      printComparisons(compareLines(plans.lines(), stored, options.onUnwritten), stored),
+    );
   } else await writeLines(plans.lines(), out, signal);
   return warnIfCut(plans) ? 1 : code;
 }

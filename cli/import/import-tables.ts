@@ -50,7 +50,7 @@ export async function importTables(
     else if (options.dryRun) {
       // Loads the validators, which would delay every command.
       const { compareSteps, printComparisons } = await import('./compare-plans.ts');
-      code = await unlessAborted(signal, printComparisons(compareSteps(read()), stored));
+      code = await unlessAborted(signal, printComparisons(compareSteps(read(), options.onUnwritten), stored));
     } else {
       const conversion = JSON.stringify([org, [...(states ?? [])], reading.isConfirmed, reading.rules]);
       code = await send(

@@ -1,4 +1,5 @@
 import type { Instance } from '../../local/instance.ts';
+import type { Plan } from '../../src/plan/types.ts';
 import type { Api } from './api.ts';
 import type { SearchProgress } from './search-progress.ts';
 
@@ -6,6 +7,8 @@ import type { SearchProgress } from './search-progress.ts';
 export interface Reading {
   readonly signal: AbortSignal;
   readonly states?: ReadonlySet<string> | undefined;
+  /** The only plan year for which drug lists are read. */
+  readonly year?: number | undefined;
   readonly confirmValues?: boolean;
   readonly strict?: boolean;
   readonly planInEveryRow?: boolean;
@@ -19,6 +22,8 @@ export interface ImportOptions extends Reading {
   readonly api: Api;
   /** Follows the stored plans. Without it, nothing asks how far search is. */
   readonly search?: SearchProgress | undefined;
+  /** Learns each plan that a dry run would have stored. */
+  readonly onUnwritten?: ((plan: Plan) => void) | undefined;
   readonly org?: string | undefined;
   /** An absolute path. */
   readonly out?: string | undefined;

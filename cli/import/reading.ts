@@ -9,6 +9,10 @@ import { readStates } from './states.ts';
 
 export const readingOptions = {
   state: { value: 'STATE', text: 'Read only these states from tables, such as TX or TX,OK.' },
+  year: {
+    value: 'YEAR',
+    text: 'Read drug lists only for this plan year, which rows without years then belong to.',
+  },
   extract: { text: 'The CMS files are only part of a market: do not base tax credits on them.' },
   'whole-market': {
     text: 'The table or JSON file has all plans of its states and years: base tax credits on it.',
@@ -21,7 +25,10 @@ export const readingOptions = {
 export function toReading(values: Values<typeof readingOptions>): Omit<Reading, 'signal'> {
   if (values.extract && values['whole-market'])
     throw new CliError('Give --extract or --whole-market, not both.');
+  if (values.year !== undefined && !/^20\d\d$/.test(values.year))
+    throw new CliError('--year must be a plan year, such as 2027.');
   return {
+    year: values.year === undefined ? undefined : Number(values.year),
     states: readStates(values.state),
     confirmValues: values['confirm-values'],
     strict: values.strict,

@@ -1,5 +1,8 @@
+import { CliError } from '../../local/cli-error.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { openFiles } from '../../src/plan-files/layouts.ts';
+import { ApiTarget } from '../drugs/api-target.ts';
+import { readWithDrugs } from '../drugs/drug-files.ts';
 import { importJson } from './import-json.ts';
 import { importTables } from './import-tables.ts';
 import type { ImportOptions } from './options.ts';
@@ -36,7 +39,17 @@ export async function runImport(
   }
 }
 
-async function importFiles(paths: readonly string[], options: ImportOptions): Promise<number> {
+function importFiles(paths: readonly string[], options: ImportOptions): Promise<number> {
+  const openTarget = () => {
+    if (options.out !== undefined) throw new CliError('--out writes only plans. Leave out the drug files.');
+    return ApiTarget.open(options);
+  };
+  return readWithDrugs(paths, options, openTarget, (others, target) =>
+    importPlans(others, { ...options, onUnwritten: target?.assume }),
+  );
+}
+
+async function importPlans(paths: readonly string[], options: ImportOptions): Promise<number> {
   const files = await openFiles(paths.map((path) => Bun.file(path)));
   return files === undefined ? await importJson(paths, options) : await importTables(files, paths, options);
 }

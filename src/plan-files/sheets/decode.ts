@@ -60,11 +60,15 @@ export async function* toUtf8(source: Chunks): AsyncGenerator<Uint8Array, void, 
 /**
  * Reads a whole text file.
  *
- * @throws {ExplainedError} if it is not text, or in another encoding
+ * @throws {ExplainedError} if it is not text, too long, or in another encoding
  */
-export async function readText(source: Chunks): Promise<string> {
+export async function readText(source: Chunks, maxLength = Infinity): Promise<string> {
   let text = '';
-  for await (const part of requireUtf8(toUtf8(source))) text += part;
+  for await (const part of requireUtf8(toUtf8(source))) {
+    text += part;
+    if (text.length > maxLength)
+      throw new ExplainedError(`The file is larger than ${maxLength / 2 ** 20} MiB.`);
+  }
   return text;
 }
 
