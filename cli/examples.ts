@@ -12,6 +12,9 @@ import { openFiles } from '../src/plan-files/layouts.ts';
 import { describe } from '../src/plan-files/sheets/unreadable.ts';
 import { mergeStated } from '../src/plan-files/stated-plan.ts';
 import plan from '../test/fixtures/plan.json' with { type: 'json' };
+import { toListsPath, toNamesPath } from './drugs/api-target.ts';
+import { Insurers } from './drugs/insurers.ts';
+import { exampleDrugNames, makeExampleLists } from './examples/drugs.ts';
 import { exampleState, exampleYears, listDeclarations, makeExampleMarket } from './examples/market.ts';
 import { fictional, isUnchanged, lacksMark } from './examples/recognize.ts';
 import { sendAll } from './import/send-all.ts';
@@ -82,6 +85,9 @@ export async function writeExampleMarket(target: Target, signal: AbortSignal): P
         await send(target, 'PATCH', toMarketPath(year), [], { body: { [name]: list } });
     }
   }
+  for (const { path, body } of listDrugData(plans, target))
+    if ((await send(target, 'GET', path, [404])).status === 404)
+      await send(target, 'PUT', path, [], { body });
   await writeNew('fictional market', plans, target, signal);
 }
 
@@ -111,6 +117,10 @@ export async function removeExamples(target: Target, until: 'quotes' | 'search' 
         await send(target, 'PATCH', toMarketPath(year), [], { body: { [name]: [] } });
     }
   }
+  for (const { path, body, empty } of listDrugData(market, target)) {
+    const { text } = await send(target, 'GET', path, [404]);
+    if (isDeepStrictEqual(JSON.parse(text), body)) await send(target, 'PUT', path, [], { body: empty });
+  }
   const revisions: number[] = [];
   let changed = 0;
   await mapEach(await listExamples(target), async (example) => {
@@ -137,6 +147,16 @@ async function readStored(target: Target, { objectId }: Plan) {
 
 const toPlanPath = (objectId: string) => `/v1/plans/${encodeURIComponent(objectId)}`;
 const toMarketPath = (year: number) => `/v1/markets/${exampleState}/${year}`;
+
+/** Returns the example drug names and lists, each with the body that removes it. */
+function listDrugData(plans: readonly Plan[], { token }: Target) {
+  const org = readClaim(token, 'org');
+  const lists = new Insurers(plans).list().map((insurer) => {
+    const body = makeExampleLists(insurer);
+    return { path: toListsPath(insurer, org), body, empty: { ...body, lists: [] } };
+  });
+  return [{ path: toNamesPath(org), body: exampleDrugNames, empty: { items: [] } }, ...lists];
+}
 
 async function readDeclaration(target: Target, year: number): Promise<MarketDeclaration> {
   const { status, text } = await send(target, 'GET', toMarketPath(year), [404]);

@@ -72,6 +72,22 @@ test('one of its plans is replaced in 2027', async () => {
   expect(renewal).toMatchObject({ status: 'other-plan', planName: 'Tin Windmill Silver' });
 });
 
+test('its drug lists differ, and one of them changes in 2027', async () => {
+  const people = [
+    {
+      age: 40,
+      drugs: [
+        { rxcui: '2398842', price: 950 },
+        { rxcui: '1364447', price: 550 },
+      ],
+    },
+  ];
+  const { items, renewal } = await quote({ people, currentPlan: `${org}:98103TX0010009:2026` });
+  expect(items.every(({ careCost }) => careCost !== undefined)).toBe(true);
+  expect(new Set(items.map(({ drugs }) => drugs?.[0]?.coverage))).toEqual(new Set(['listed', 'not-listed']));
+  expect(renewal?.drugs).toMatchObject([{ change: 'none' }, { change: 'other-tier' }]);
+});
+
 test('it has dental and small-group plans', async () => {
   expect((await quote({ coverage: 'dental' })).total).toBe(4);
   expect((await quote({ market: 'small-group', effectiveDate: '2027-07-01' })).total).toBe(4);
@@ -93,6 +109,8 @@ test('only the examples that nobody has changed are removed', async () => {
   await markExamples(target);
   await removeExamples(target);
   expect(printed.at(-1)).toBe('Removed 120 example plans. Kept 2 that someone changed.');
+  for (const path of ['/v1/drug-names', '/v1/markets/TX/2027/drug-lists/98101'])
+    expect((await call('GET', path, { headers })).status).toBe(404);
   for (const [id, edit] of Object.entries(edits))
     expect(await (await call('GET', `/v1/plans/${id}`, { headers })).json()).toMatchObject(edit);
 });
