@@ -6,7 +6,9 @@ import { defaultAccount } from '../../local/issuer/account.ts';
 import { readClaim } from '../../local/token.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
+import { readWithDrugs } from '../drugs/drug-files.ts';
 import { readingOptions, toPaths, toReading } from '../import/reading.ts';
+import { toDrugTarget } from '../publish/drug-target.ts';
 import { Edition } from '../publish/edition.ts';
 import { addExamples } from '../publish/from-examples.ts';
 import { addFiles } from '../publish/from-files.ts';
@@ -29,7 +31,10 @@ export const publish = defineCommand(
       'Planbase. An interrupted run leaves the previous site working.',
     operands: [
       ['<folder>', 'A new folder, or one that was published before.'],
-      ['[file…]', 'A file with plans, tables that belong together, or - for standard input.'],
+      [
+        '[file…]',
+        'A file with plans, tables that belong together, drug lists, RxTerms, or - for standard input.',
+      ],
     ],
     options: {
       examples: { text: 'Publish the fictional market.' },
@@ -65,7 +70,14 @@ export const publish = defineCommand(
       const edition = new Edition(values.org ?? defaultAccount.org);
       if (values.examples) addExamples(edition);
       const options = { ...toReading(values), signal, markets: site.previous?.contents.markets ?? [] };
-      const reading = values.examples ? 0 : await addFiles(edition, toPaths(files), options);
+      const reading = values.examples
+        ? 0
+        : await readWithDrugs(
+            toPaths(files),
+            options,
+            async () => toDrugTarget(edition, site.previous),
+            (paths) => addFiles(edition, paths, options),
+          );
       code = Math.max(reading, await runPublish(site, edition, 'keep', values['remove-missing']));
     } else {
       const api = openApi(values, chooseInstance(env), env);

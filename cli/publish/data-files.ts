@@ -38,10 +38,12 @@ export class DataFiles {
 
   /** Returns the files that these contents lead to. Throws `Failure` if one is missing or damaged. */
   async list(name: FileName<Contents>): Promise<Set<string>> {
-    const { markets, places } = await this.read(name);
-    const names = new Set<string | undefined>([name, ...Object.values(places)]);
+    const { markets, places, drugNames } = await this.read(name);
+    const names = new Set<string | undefined>([name, drugNames, ...Object.values(places)]);
     for (const market of markets) {
-      names.add(market.crosswalk).add(market.zipCodes).add(market.index);
+      names.add(market.crosswalk).add(market.zipCodes).add(market.index).add(market.drugLists);
+      for (const file of Object.values(market.drugLists ? await this.read(market.drugLists) : {}))
+        names.add(file);
       const { counties, plans } = await this.read(market.index);
       names.add(plans);
       for (const { file } of await this.read(plans)) names.add(file);

@@ -1,8 +1,11 @@
 /** What one run of `publish` puts into a folder. */
+
+import { rxTermsCredit } from '../../src/plan/drugs/catalog.ts';
 import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';
-import type { Folder } from '../../src/published/folder.ts';
 import { type Contents, folderFormat, type Manifest, type MarketEntry } from '../../src/published/format.ts';
+import { Insurers } from '../drugs/insurers.ts';
 import type { DataFiles } from './data-files.ts';
+import { DrugFiles } from './drug-files.ts';
 import { writeMarket } from './market-files.ts';
 import { writePlaces } from './place-files.ts';
 import { PlanGroups } from './plan-groups.ts';
@@ -17,6 +20,8 @@ export class Edition {
   readonly org: string;
   /** The IDs of the plans that no quote can find, because they have no plan year, or neither a state nor counties. */
   readonly unplaced: string[] = [];
+  readonly insurers = new Insurers();
+  readonly drugs = new DrugFiles();
   readonly #plans = new PlanGroups();
   readonly #declared = new Map<string, MarketName & MarketDeclaration>();
   readonly #withdrawn = new Set<string>();
@@ -26,7 +31,8 @@ export class Edition {
   }
 
   addPlan(plan: Plan): void {
-    if (!this.#plans.add(plan)) this.unplaced.push(plan.objectId);
+    if (this.#plans.add(plan)) this.insurers.add(plan);
+    else this.unplaced.push(plan.objectId);
   }
 
   /** Like `PATCH /v1/markets/{state}/{planYear}`. */
@@ -54,7 +60,7 @@ export class Edition {
   }
 
   get isEmpty(): boolean {
-    return this.#declared.size === 0 && this.listMarkets().length === 0;
+    return this.#declared.size === 0 && this.drugs.isEmpty && this.listMarkets().length === 0;
   }
 
   /** Returns the states and years whose plans this edition replaces. */
@@ -65,11 +71,11 @@ export class Edition {
   /**
    * Writes the data files, and returns the manifest that leads to them.
    *
-   * @param kept markets that stay. Where this edition has plans for one, only its crosswalk and ZIP codes stay
+   * @param kept what stays. Where this edition has plans for a market, only its crosswalk, ZIP codes and drug lists do
    * @param previous gives the date if nothing has changed
    */
-  async write(files: DataFiles, kept: Folder['contents']['markets'], previous?: Manifest): Promise<Manifest> {
-    const entries = new Map(kept.map((entry) => [toKey(entry), entry]));
+  async write(files: DataFiles, kept: Omit<Contents, 'places'>, previous?: Manifest): Promise<Manifest> {
+    const entries = new Map(kept.markets.map((entry) => [toKey(entry), entry]));
     const withPlans = new Map(this.listMarkets().map((name) => [toKey(name), name]));
     for (const [key, { state, planYear }] of new Map<string, MarketName>([...this.#declared, ...withPlans])) {
       const { benchmarkPlans, crosswalk, zipCodes } = this.#declared.get(key) ?? {};
@@ -84,13 +90,22 @@ export class Edition {
         ...plans,
         crosswalk: crosswalk ? await writeList(crosswalk) : before?.crosswalk,
         zipCodes: zipCodes ? await writeList(zipCodes) : before?.zipCodes,
+        drugLists: before?.drugLists,
       });
     }
+    for (const [key, entry] of entries)
+      entries.set(key, { ...entry, drugLists: await this.drugs.writeLists(files, entry) });
+    const drugNames = await this.drugs.writeNames(files, kept.drugNames);
     const markets = [...entries.values()].sort(
       (a, b) => a.state.localeCompare(b.state) || b.planYear - a.planYear,
     );
-    const contents = await files.write<Contents>({ markets, places: await writePlaces(files, markets) });
+    const contents = await files.write<Contents>({
+      markets,
+      places: await writePlaces(files, markets),
+      drugNames,
+    });
     const date = previous?.contents === contents ? previous.date : new Date().toISOString().slice(0, 10);
-    return { format: folderFormat, date, org: this.org, credits, contents };
+    const all = drugNames === undefined ? credits : [...credits, rxTermsCredit];
+    return { format: folderFormat, date, org: this.org, credits: all, contents };
   }
 }

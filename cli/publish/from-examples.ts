@@ -1,5 +1,7 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Folder, ReadFile } from '../../src/published/folder.ts';
 import { PublishedMarkets } from '../../src/published/markets.ts';
+import { exampleDrugNames, makeExampleLists } from '../examples/drugs.ts';
 import { exampleState, exampleYears, listDeclarations, makeExampleMarket } from '../examples/market.ts';
 import { DataFiles } from './data-files.ts';
 import { Edition } from './edition.ts';
@@ -11,6 +13,8 @@ export function addExamples(edition: Edition): void {
   for (const plan of plans) edition.addPlan(plan);
   for (const planYear of exampleYears)
     edition.declare({ state: exampleState, planYear }, Object.fromEntries(listDeclarations(plans, planYear)));
+  for (const insurer of edition.insurers.list()) edition.drugs.setLists(insurer, makeExampleLists(insurer));
+  edition.drugs.setNames(exampleDrugNames, 'unless-published');
 }
 
 /** Takes the fictional market out of a folder, so that real plans are not compared with last year's examples. */
@@ -22,6 +26,8 @@ export async function withdrawExamples(edition: Edition, folder: Folder): Promis
     const plans = await markets.statePlans({ ...market, fips: '48', variant: '01' }).catch(() => []);
     if (plans.length > 0 && plans.every(({ isFictional }) => isFictional)) edition.withdraw(market);
   }
+  const names = await markets.drugNames().catch(() => undefined);
+  if (isDeepStrictEqual(names, exampleDrugNames)) edition.drugs.setNames({ items: [] });
 }
 
 /** Publishes the fictional market in memory. */
@@ -29,6 +35,6 @@ export async function publishExamples(org: string): Promise<ReadFile> {
   const edition = new Edition(org);
   addExamples(edition);
   const target = toMemory();
-  await writeManifest(target, await edition.write(new DataFiles(target), []));
+  await writeManifest(target, await edition.write(new DataFiles(target), { markets: [] }));
   return target.read;
 }

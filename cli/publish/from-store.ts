@@ -1,9 +1,10 @@
 import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';
 import { toMarketPath } from '../../src/plan-files/declarations.ts';
+import { ApiTarget } from '../drugs/api-target.ts';
 import { type Api, get, readExport } from '../import/api.ts';
 import type { Edition } from './edition.ts';
 
-/** Adds the current plans of the edition's organization, and what it has declared. Throws a CliError. */
+/** Adds the current plans of the edition's organization, what it has declared, and its drug data. Throws a CliError. */
 export async function addStore(edition: Edition, api: Api, signal: AbortSignal): Promise<void> {
   const { org } = edition;
   for await (const line of readExport(api, signal)) {
@@ -19,5 +20,12 @@ export async function addStore(edition: Edition, api: Api, signal: AbortSignal):
       const response = await get(api, toMarketPath({ org, state, planYear }), signal, [400, 404]);
       if (response.ok) edition.declare({ state, planYear }, (await response.json()) as MarketDeclaration);
     }
+  }
+  const drugs = new ApiTarget(api, signal, org);
+  const names = await drugs.readNames();
+  if (names !== undefined) edition.drugs.setNames(names);
+  for (const insurer of edition.insurers.list()) {
+    const lists = await drugs.readLists(insurer);
+    if (lists !== undefined) edition.drugs.setLists(insurer, lists);
   }
 }

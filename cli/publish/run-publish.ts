@@ -69,7 +69,7 @@ async function describe(
   const places = count(counties.split(' ').filter(Boolean).length, 'county', 'counties');
   const isResized = former !== undefined && former.planCount !== planCount;
   const change =
-    former?.index === index
+    former?.index === index && former.drugLists === market.drugLists
       ? ', unchanged'
       : isResized
         ? `, replacing ${former.planCount.toLocaleString('en-US')}`

@@ -52,8 +52,9 @@ export async function openSite(folder: string, signal: AbortSignal, configPath?:
   async function publish(edition: Edition, others: 'keep' | 'remove'): Promise<Folder> {
     // Another run may have finished while this one was reading its plans.
     const [previous, page] = [await openPrevious(), await readPage()];
-    const kept = others === 'keep' ? edition.keep(previous?.contents.markets ?? []) : [];
-    if (kept.length > 0 && previous?.manifest.org !== edition.org) {
+    const { markets = [], drugNames } = (others === 'keep' && previous?.contents) || {};
+    const kept = { markets: edition.keep(markets), drugNames };
+    if (kept.markets.length > 0 && previous?.manifest.org !== edition.org) {
       throw new CliError(
         `${folder} has the plans of ${previous?.manifest.org}, not of ${edition.org}. Add --org with that organization, or name another folder.`,
       );

@@ -5,6 +5,7 @@ import {
   createGroupQuote,
   createQuote,
   findPlaces,
+  getDrugNames,
   listPositions,
   toProblem,
 } from '../../src/published/operations.ts';
@@ -34,6 +35,8 @@ export interface Markets {
   positions(request: Positions['path'] & Positions['query']): Promise<Schemas['MarketPositions']>;
   /** `GET /v1/places`: the counties that match a ZIP code, a city or a name. */
   places(request: operations['findPlaces']['parameters']['query']): Promise<Schemas['Places']>;
+  /** `GET /v1/drug-names`: every drug with the code that quotes take. */
+  drugNames(): Promise<Schemas['DrugNames']>;
 }
 
 /**
@@ -53,6 +56,7 @@ export async function openMarkets(source: string | URL): Promise<Markets> {
       );
     },
     places: (request) => toAnswer(findPlaces(markets, toQuery(request))),
+    drugNames: () => toAnswer(getDrugNames(markets, '')),
   };
 }
 

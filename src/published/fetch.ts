@@ -5,7 +5,14 @@ import type { components } from '../routes/generated/types.ts';
 import { openFolder, type ReadFile } from './folder.ts';
 import type { MarketEntry } from './format.ts';
 import { PublishedMarkets } from './markets.ts';
-import { createGroupQuote, createQuote, findPlaces, listPositions, toProblem } from './operations.ts';
+import {
+  createGroupQuote,
+  createQuote,
+  findPlaces,
+  getDrugNames,
+  listPositions,
+  toProblem,
+} from './operations.ts';
 
 export interface PublishedApi {
   /** Opens the folder when it is first needed, and again after that has failed. Throws `Failure`. */
@@ -47,6 +54,7 @@ async function answer(markets: PublishedMarkets, request: Request): Promise<unkn
   if (route === 'POST /v1/quotes') return createQuote(markets, await readBytes());
   if (route === 'POST /v1/group-quotes') return createGroupQuote(markets, await readBytes());
   if (route === 'GET /v1/places') return findPlaces(markets, search.slice(1));
+  if (route === 'GET /v1/drug-names') return getDrugNames(markets, search.slice(1));
   if (route === 'GET /v1/plans') return listPlans(markets, searchParams);
   const [, state, planYear] = /^GET \/v1\/markets\/([^/]+)\/([^/]+)\/positions$/.exec(route) ?? [];
   if (state !== undefined && planYear !== undefined)

@@ -3,7 +3,8 @@
  *
  * ```
  * planbase.json ─ contents ─┬─ ZIP codes and cities, in parts
- *                           └─ for each state and year: crosswalk, ZIP code list, and
+ *                           ├─ drug names
+ *                           └─ for each state and year: crosswalk, ZIP code list, each insurer's drug lists, and
  *                              index ─┬─ for each county: its rates ─ the terms of its plans
  *                                     └─ plan list ─ whole plans
  * ```
@@ -12,7 +13,7 @@
  */
 import type { ZipCodeTable } from '../places/zip-codes.ts';
 import type { BenchmarkPlans } from '../plan/declaration.ts';
-import type { MarketDeclaration, Premium } from '../plan/types.ts';
+import type { DrugLists, DrugNames, MarketDeclaration, Premium } from '../plan/types.ts';
 import type { PackedPlans } from './packed-plans.ts';
 import type { PackedTerms, PriceSteps } from './packed-terms.ts';
 
@@ -39,6 +40,7 @@ export interface Contents {
   readonly markets: readonly MarketEntry[];
   /** By `toPlacesPart`. */
   readonly places: Readonly<Record<string, FileName<PlacesPart>>>;
+  readonly drugNames?: FileName<DrugNames> | undefined;
 }
 
 export interface MarketEntry {
@@ -54,7 +56,11 @@ export interface MarketEntry {
   readonly crosswalk?: FileName<NonNullable<MarketDeclaration['crosswalk']>> | undefined;
   /** As declared. Quotes read it from `Contents.places`. */
   readonly zipCodes?: FileName<NonNullable<MarketDeclaration['zipCodes']>> | undefined;
+  readonly drugLists?: FileName<DrugIndex> | undefined;
 }
+
+/** By the insurer's ID. A shopper gets whole lists, so that no request shows which drug they take. */
+export type DrugIndex = Readonly<Record<string, FileName<DrugLists>>>;
 
 export interface MarketIndex {
   readonly benchmarkPlans: BenchmarkPlans;

@@ -1,11 +1,14 @@
 /** The markets of a published folder. It loads only the files that a request needs, and keeps them. */
-import { stateOfCounty } from '../places/counties.ts';
+import { type County, stateOfCounty } from '../places/counties.ts';
 import { ZipCodes } from '../places/zip-codes.ts';
-import { toCrosswalk } from '../plan/crosswalk.ts';
+import { toCrosswalk, toPlanId } from '../plan/crosswalk.ts';
 import { checkAgainst } from '../plan/declaration.ts';
+import { toCatalog } from '../plan/drugs/catalog.ts';
+import type { DrugData } from '../plan/drugs/household-drugs.ts';
+import { type ListsByPlan, openLists, parsePlanId } from '../plan/drugs/lists.ts';
 import { toRates } from '../plan/premium.ts';
 import { type RateCard, toPlanCard, toRateCard } from '../plan/rate-card.ts';
-import type { Plan, Premium } from '../plan/types.ts';
+import type { DrugNames, Plan, Premium } from '../plan/types.ts';
 import type { Markets, StateChoice } from '../quoting/markets.ts';
 import type { Folder } from './folder.ts';
 import {
@@ -72,6 +75,16 @@ export class PublishedMarkets implements Markets {
       : await this.#once(`crosswalk ${name}`, async () => toCrosswalk(await this.folder.read(name)));
   }
 
+  async drugs({ state, county }: County, planYear: number): Promise<DrugData> {
+    const [lists, names] = await Promise.all([this.#drugLists(state, county, planYear), this.drugNames()]);
+    return { lists, catalog: await this.#once('catalog', async () => toCatalog(names)) };
+  }
+
+  async drugNames(): Promise<DrugNames | undefined> {
+    const name = this.folder.contents.drugNames;
+    return name === undefined ? undefined : await this.#read(name);
+  }
+
   async zipCodes(start: string): Promise<ZipCodes> {
     return (await this.#places(start)).table;
   }
@@ -113,6 +126,19 @@ export class PublishedMarkets implements Markets {
 
   async #planList(market: MarketEntry | undefined): Promise<PlanList> {
     return market === undefined ? [] : await this.#read((await this.#read(market.index)).plans);
+  }
+
+  async #drugLists(state: string, county: string, planYear: number): Promise<ListsByPlan> {
+    const name = this.#find(state, planYear)?.drugLists;
+    if (name === undefined) return new Map();
+    return await this.#once(`drug-lists ${county} ${planYear}`, async () => {
+      const [index, cards] = await Promise.all([this.#read(name), this.cards(county, planYear)]);
+      const issuerIds = new Set(cards.map(({ plan }) => parsePlanId(toPlanId(plan))?.issuerId));
+      const opened = Object.entries(index)
+        .filter(([issuerId]) => issuerIds.has(issuerId))
+        .map(([, file]) => this.#once(`lists ${file}`, async () => openLists(await this.folder.read(file))));
+      return new Map((await Promise.all(opened)).flatMap((lists) => [...lists]));
+    });
   }
 
   #planCards(name: FileName<PackedPlans>) {

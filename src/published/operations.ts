@@ -5,13 +5,14 @@ import { quoteGroup } from '../quoting/group.ts';
 import { quoteHousehold } from '../quoting/household.ts';
 import { searchPlaces } from '../quoting/places.ts';
 import { type PositionsRequest, rankPlans } from '../quoting/positions.ts';
-import { foreignOrg } from '../quoting/refusals.ts';
+import { foreignOrg, noDrugNames } from '../quoting/refusals.ts';
 import { answerToFailure, HttpProblemError } from '../routes/answer.ts';
 import { judgeBody, toBulkHint, tooLarge, toRefusalProblem } from '../routes/body-verdict.ts';
 import {
   createGroupQuoteInput,
   createQuoteInput,
   findPlacesInput,
+  getDrugNamesInput,
   listPositionsInput,
 } from '../routes/generated/inputs.ts';
 import type { ProblemDocument } from '../routes/generated/problems.ts';
@@ -47,6 +48,13 @@ export async function findPlaces(markets: PublishedMarkets, query: string) {
     );
     return new Map(found.filter(([, years]) => years.length > 0));
   });
+}
+
+export async function getDrugNames(markets: PublishedMarkets, query: string) {
+  requireOrg(markets, readQuery<{ org?: string }>(getDrugNamesInput, query));
+  const names = await markets.drugNames();
+  if (names === undefined) throw new HttpProblemError('not-found', { detail: noDrugNames });
+  return names;
 }
 
 /** Returns the problem that the API would answer with. Throws an error that is none. */

@@ -1,0 +1,30 @@
+import type { Folder } from '../../src/published/folder.ts';
+import type { DrugTarget } from '../drugs/import-drugs.ts';
+import type { Edition, MarketName } from './edition.ts';
+
+/** Adds drug data to an edition: for its own plans, and for those that stay in the folder. */
+export function toDrugTarget(edition: Edition, previous: Folder | undefined): DrugTarget {
+  const isSame = (a: MarketName) => (b: MarketName) => a.state === b.state && a.planYear === b.planYear;
+  return {
+    async listInsurers() {
+      const replaced = edition.listMarkets();
+      for (const market of previous?.contents.markets ?? []) {
+        if (previous === undefined || replaced.some(isSame(market))) continue;
+        for (const { file } of await previous.read((await previous.read(market.index)).plans))
+          for (const plan of (await previous.read(file)).plans) edition.insurers.add(plan);
+      }
+      return edition.insurers.list();
+    },
+    async readLists(insurer) {
+      const index = previous?.contents.markets.find(isSame(insurer))?.drugLists;
+      const file = index === undefined ? undefined : (await previous?.read(index))?.[insurer.issuerId];
+      return file === undefined ? undefined : await previous?.read(file);
+    },
+    async readNames() {
+      const file = previous?.contents.drugNames;
+      return file === undefined ? undefined : await previous?.read(file);
+    },
+    writeLists: async (insurer, lists) => edition.drugs.setLists(insurer, lists),
+    writeNames: async (names) => edition.drugs.setNames(names),
+  };
+}
