@@ -6,10 +6,13 @@ import { defaultAccount } from '../../local/issuer/account.ts';
 import { isProduction } from '../../local/program.ts';
 import { readClaim } from '../../local/token.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
+import { ApiTarget } from '../drugs/api-target.ts';
+import type { DrugTarget } from '../drugs/import-drugs.ts';
 import { markExamples, removeExamples } from '../examples.ts';
-import { fetchFiles } from '../fetch/fetch-files.ts';
+import { fetchDrugs } from '../fetch/fetch-drugs.ts';
+import { type Fetched, fetchFiles } from '../fetch/fetch-files.ts';
 import { isQuotable, readFetched } from '../fetch/import-fetched.ts';
-import { addressOptions, type FileSet, listFileSets } from '../fetch/sources.ts';
+import { addressOptions, type FileSet, listDrugSources, listFileSets } from '../fetch/sources.ts';
 import { runImport, waitOption } from '../import/run-import.ts';
 import { readStates } from '../import/states.ts';
 import { userPath } from '../user-path.ts';
@@ -42,6 +45,13 @@ export const fetchPlans = defineCommand(
         value: 'FILE',
         text: 'The rating area of each county, for a state-based exchange that has several.',
       },
+      drugs: {
+        text: "Also download each insurer's drug lists, and RxTerms. This can take several GB for a state.",
+      },
+      'allow-origin': {
+        value: 'ORIGIN',
+        text: "Let insurers' URLs lead to this origin, such as your own mirror. All others must be public and use HTTPS.",
+      },
       folder: { value: 'FOLDER', text: 'Keep the files in FOLDER/<year>. Default: in the download cache.' },
       org: { value: 'ORG', text: 'Organization of the plans. Default: from the token.' },
       'dry-run': { text: 'Download, but only print which plans would be created and changed.' },
@@ -57,6 +67,7 @@ export const fetchPlans = defineCommand(
     examples: [
       'fetch 2027 --state TX',
       'fetch 2027 --state TX --publish site',
+      'fetch 2027 --state TX --drugs',
       'fetch 2027',
       'fetch 2026 --state NJ',
       'fetch 2026 --state PA --rating-areas areas.csv',
@@ -66,11 +77,18 @@ export const fetchPlans = defineCommand(
   async ({ values, operands, env }) => {
     const year = readYear(operands);
     const sets = listFileSets(year, readStates(values.state), values);
+    const drugSources = listDrugSources(year, values);
     const ratingAreas = readRatingAreas(values['rating-areas'], sets);
     const instance = chooseInstance(env);
     const { org, url, 'dry-run': dryRun } = values;
     const folder = join(userPath(values.folder ?? join(instance.cacheFolder, 'public-files')), String(year));
     const signal = onInterrupt();
+    const addDrugs = async (fetched: readonly Fetched[], target: DrugTarget | undefined) => {
+      if (drugSources === undefined || target === undefined) return 0;
+      const states = new Set(fetched.flatMap(({ plans }) => [...plans.keys()]));
+      const options = { signal, states, year, dryRun, confirmValues: values['confirm-values'] };
+      return await fetchDrugs(drugSources, folder, target, options);
+    };
     if (values.publish !== undefined) {
       const unused = (['dry-run', 'overwrite', 'wait', 'url', 'token'] as const).find((name) => values[name]);
       if (unused !== undefined) throw new UsageError(`--${unused} does not apply to --publish.`);
@@ -82,11 +100,14 @@ export const fetchPlans = defineCommand(
       const site = await openSite(userPath(values.publish), signal, values.site);
       const byHand = { command: ['publish', site.folder], options: org ? ['--org', org] : [] };
       const fetched = await fetchFiles(sets, { year, folder, ratingAreas, byHand, signal });
-      return await publishFetched(site, fetched, year, org ?? defaultAccount.org, {
+      const reading = {
         signal,
         confirmValues: values['confirm-values'],
         removeMissing: values['remove-missing'],
-      });
+      };
+      return await publishFetched(site, fetched, year, org ?? defaultAccount.org, reading, (target) =>
+        addDrugs(fetched, target),
+      );
     }
     if (values.site !== undefined) throw new UsageError('--site applies only to --publish.');
 
@@ -113,7 +134,9 @@ export const fetchPlans = defineCommand(
       print: console.error,
     });
     if (replacesExamples) await markExamples(await openExamples());
+    const drugTarget = drugSources && (await ApiTarget.open({ api, signal, org }));
     const options = {
+      onUnwritten: drugTarget?.assume,
       instance,
       api,
       signal,
@@ -131,11 +154,12 @@ export const fetchPlans = defineCommand(
       code = Math.max(code, await readFetched(files, year, read));
       if (signal.aborted) return code;
     }
-    if (!replacesExamples) return code;
-    const target = await openExamples();
-    if (await isQuotable(fetched, year, org ?? readClaim(target.token, 'org'), options))
-      await removeExamples(target, values.wait ? 'search' : 'quotes');
-    return code;
+    if (replacesExamples) {
+      const target = await openExamples();
+      if (await isQuotable(fetched, year, org ?? readClaim(target.token, 'org'), options))
+        await removeExamples(target, values.wait ? 'search' : 'quotes');
+    }
+    return Math.max(code, await addDrugs(fetched, drugTarget));
   },
 );
 

@@ -26,7 +26,7 @@ interface Failed {
  * one fails, after trying all, so that one message names everything that must be fetched by hand.
  */
 export async function downloadAll(
-  { sources, schedule }: FileSet,
+  { sources, schedule }: Pick<FileSet, 'sources' | 'schedule'>,
   folder: string,
   { command, options }: ByHand,
   signal: AbortSignal,

@@ -13,8 +13,8 @@ import { backoffMs } from '../../src/lib/retry.ts';
 const maxFailures = 4;
 /** The longest `Retry-After` that is waited for. */
 const maxWaitMs = 300_000;
-/** The largest public file has less than a tenth of this. */
-const maxBytes = 2 ** 30;
+/** The largest file of CMS has less than a tenth of this. */
+const usualMaxBytes = 2 ** 30;
 const maxSilenceMs = 60_000;
 
 /** What the server said about a file. */
@@ -30,10 +30,16 @@ interface Version {
   readonly sha256?: string;
 }
 
+export type Requester = (url: string, init: { headers: Headers; signal: AbortSignal }) => Promise<Response>;
+
 export interface Download {
   readonly url: string;
   readonly path: string;
   readonly signal: AbortSignal;
+  /** Default: `fetch`. */
+  readonly request?: Requester;
+  /** Default: 1 GiB. */
+  readonly maxBytes?: number;
   /** Throws if the complete file at this path is not what it should be. */
   check(path: string): Promise<void>;
   onProgress(bytes: number, total: number | undefined): void;
@@ -47,7 +53,7 @@ export interface Downloaded {
 }
 
 /** A failure that another attempt would repeat. */
-class Refusal extends Error {}
+export class Refusal extends Error {}
 
 /** A response that says to try again later. */
 class Busy extends Error {
@@ -132,7 +138,7 @@ async function receive(job: Download, kept: Version | undefined): Promise<Versio
     if (kept?.etag) headers.set('if-none-match', kept.etag);
     if (kept?.lastModified) headers.set('if-modified-since', kept.lastModified);
   }
-  const response = await fetch(job.url, { headers, signal: job.signal });
+  const response = await (job.request ?? fetch)(job.url, { headers, signal: job.signal });
   const { status } = response;
   if (status === 304 && kept !== undefined && !isResuming) {
     await discardPart(job);
@@ -199,13 +205,19 @@ function findStrongValidator(headers: Headers): string | undefined {
 }
 
 async function append(job: Download, response: Response, version: Version): Promise<Version> {
+  const { maxBytes = usualMaxBytes } = job;
   await using file = await open(toPart(job), 'a');
   let bytes = (await file.stat()).size;
   const describeEnd = () => `the download was interrupted after ${bytes.toLocaleString('en-US')} bytes`;
   try {
     for await (const chunk of response.body ?? []) {
       bytes += chunk.length;
-      if (Math.max(bytes, version.bytes ?? 0) > maxBytes) throw new Refusal('it is larger than 1 GiB');
+      if (Math.max(bytes, version.bytes ?? 0) > maxBytes) {
+        await discardPart(job);
+        const size =
+          maxBytes % 2 ** 30 === 0 ? `${maxBytes / 2 ** 30} GiB` : `${Math.ceil(maxBytes / 2 ** 20)} MiB`;
+        throw new Refusal(`it is larger than ${size}`);
+      }
       await file.appendFile(chunk);
       job.onProgress(bytes, version.bytes);
     }

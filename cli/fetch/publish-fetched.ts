@@ -1,4 +1,6 @@
+import type { DrugTarget } from '../drugs/import-drugs.ts';
 import type { Reading } from '../import/options.ts';
+import { toDrugTarget } from '../publish/drug-target.ts';
 import { Edition } from '../publish/edition.ts';
 import { withdrawExamples } from '../publish/from-examples.ts';
 import { addFiles } from '../publish/from-files.ts';
@@ -14,6 +16,7 @@ export async function publishFetched(
   year: number,
   org: string,
   reading: Reading & { readonly removeMissing: boolean },
+  addDrugs: (target: DrugTarget) => Promise<number>,
 ): Promise<number> {
   const edition = new Edition(org);
   let code = 0;
@@ -23,5 +26,6 @@ export async function publishFetched(
   }
   if (site.previous !== undefined && edition.listMarkets().some(({ hasRates }) => hasRates))
     await withdrawExamples(edition, site.previous);
+  code = Math.max(code, await addDrugs(toDrugTarget(edition, site.previous)));
   return Math.max(code, await runPublish(site, edition, 'keep', reading.removeMissing));
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { listFileSets } from './sources.ts';
+import { listDrugSources, listFileSets } from './sources.ts';
 
 const list = (year: number, states: string, values = {}) =>
   listFileSets(year, new Set(states.split(',')), values).map(
@@ -20,4 +20,10 @@ test('a URL decides which files a state is in', () => {
   expect(list(2026, 'OR', { 'exchange-url': url })).toEqual(['OR oregonsbepuf2026.zip']);
   expect(list(2026, 'NJ', { 'plans-url': url })).toEqual(['NJ plan-attributes-puf.zip']);
   expect(() => list(2026, 'NJ,PA', { 'exchange-url': url })).toThrow('exactly one state');
+});
+
+test("RxTerms is last month's until the middle of a month, and the options for drugs need --drugs", () => {
+  const name = (day: string) => listDrugSources(2027, { drugs: true }, Date.parse(day)).rxTerms.name;
+  expect([name('2027-01-10'), name('2027-01-20')]).toEqual(['RxTerms202612.zip', 'RxTerms202701.zip']);
+  expect(() => listDrugSources(2027, { 'allow-origin': 'https://mirror.example' })).toThrow('needs --drugs');
 });

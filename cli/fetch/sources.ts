@@ -80,10 +80,25 @@ const exchange = {
   folder: 'https://www.cms.gov/files/zip/',
 };
 
+const drugIndexes = {
+  option: 'drug-indexes-url',
+  title: "Machine-Readable URL PUF, which has each insurer's index",
+  folder: cms,
+  name: 'machine-readable-url-puf.zip',
+  without: 'no drug lists are imported',
+};
+
+const rxTerms = {
+  option: 'rxterms-url',
+  title: 'release of RxTerms',
+  folder: 'https://data.lhncbc.nlm.nih.gov/public/rxterms/release/',
+  without: 'the drug names are not updated',
+};
+
 export const addressOptions: Options = {
   'base-url': { value: 'URL', text: 'Download all files from this folder, under their published names.' },
   ...Object.fromEntries(
-    [plans, ...otherFederal, zipCodes, exchange].map(({ option, title }) => [
+    [plans, ...otherFederal, zipCodes, exchange, drugIndexes, rxTerms].map(({ option, title }) => [
       option,
       { value: 'URL', text: `URL of the ${title}.` },
     ]),
@@ -99,11 +114,7 @@ export function listFileSets(
   states: ReadonlySet<string> | undefined,
   values: Readonly<Record<string, unknown>>,
 ): FileSet[] {
-  const base = readAddress(values, 'base-url')?.replace(/\/?$/, '/');
-  const locate = ({ option, folder, name, without }: Published): Source => {
-    const url = readAddress(values, option) ?? (base ?? folder.replace('YEAR', String(year))) + name;
-    return { name, url, option, without };
-  };
+  const locate = (file: Published) => toSource(file, year, values);
   // States change sides, so the user's URL decides which files they are in.
   const hasArchive = values[exchange.option] !== undefined;
   if (hasArchive && states?.size !== 1)
@@ -130,6 +141,48 @@ export function listFileSets(
     schedule: 'CMS publishes the files of a plan year around October 30 of the year before.',
   };
   return [...sets, federal];
+}
+
+export interface DrugSources {
+  readonly indexes: Source;
+  readonly rxTerms: Source;
+  /** The one origin that insurers' URLs may have without being checked. */
+  readonly allowedOrigin: string | undefined;
+}
+
+/** A month's release of RxTerms appears during its first half. */
+const rxTermsDelayMs = 15 * 86_400_000;
+
+/** Returns undefined without `--drugs`. */
+export function listDrugSources(
+  year: number,
+  values: Readonly<Record<string, unknown>>,
+  nowMs = Date.now(),
+): DrugSources | undefined {
+  if (!values['drugs']) {
+    const option = [drugIndexes.option, rxTerms.option, 'allow-origin'].find(
+      (name) => values[name] !== undefined,
+    );
+    if (option !== undefined) throw new UsageError(`--${option} needs --drugs.`);
+    return undefined;
+  }
+  const month = new Date(nowMs - rxTermsDelayMs).toISOString().slice(0, 7).replace('-', '');
+  const allowed = readAddress(values, 'allow-origin');
+  return {
+    indexes: toSource(drugIndexes, year, values),
+    rxTerms: toSource({ ...rxTerms, name: `RxTerms${month}.zip` }, year, values),
+    allowedOrigin: allowed && new URL(allowed).origin,
+  };
+}
+
+function toSource(
+  { option, folder, name, without }: Published,
+  year: number,
+  values: Readonly<Record<string, unknown>>,
+): Source {
+  const base = readAddress(values, 'base-url')?.replace(/\/?$/, '/');
+  const url = readAddress(values, option) ?? (base ?? folder.replace('YEAR', String(year))) + name;
+  return { name, url, option, without };
 }
 
 function readAddress(values: Readonly<Record<string, unknown>>, option: string): string | undefined {

@@ -1,6 +1,7 @@
 import { afterAll, expect, setDefaultTimeout, test } from 'bun:test';
 import { join } from 'node:path';
 import { zipSync } from 'fflate';
+import { rxTerms, toDrugsJson } from '../../cli/drugs/drugs-json.fixture.ts';
 import { writeExampleMarket } from '../../cli/examples.ts';
 import { FileServer } from '../../cli/fetch/file-server.fixture.ts';
 import { mapEach, readList } from '../../local/api.ts';
@@ -166,6 +167,45 @@ test('downloads go through the proxy in the environment, and requests to the API
   const env = { http_proxy: server.url, no_proxy: '', NO_PROXY: '' };
   const { code } = await runFetch(['2027', '--base-url', empty.url], env);
   expect([code, empty.statuses, server.statuses.length]).toEqual([0, [], 8]);
+});
+
+test('--drugs follows the indexes, and a web page in place of a list leaves the earlier one', async () => {
+  const zip = (name: string, text: string) => zipSync({ [name]: Buffer.from(text) });
+  const table = `State,Issuer ID,URL Submitted\nTX,11111,${server.url}/index.json`;
+  server.publish('machine-readable-url-puf.zip', zip('urls.csv', table));
+  server.publish('index.json', JSON.stringify({ formulary_urls: [`${server.url}/drugs.json`] }));
+  server.publish(
+    'drugs.json',
+    toDrugsJson(
+      [7310],
+      plans.map(({ id }) => id),
+    ),
+  );
+  server.publish('names.zip', zip('RxTerms.txt', rxTerms));
+  const line = [
+    '2027',
+    '--state',
+    'TX',
+    '--drugs',
+    '--rxterms-url',
+    `${server.url}/names.zip`,
+    '--allow-origin',
+    server.url,
+  ];
+  const first = await runFetch(line);
+  expect([first.code, first.errors]).toEqual([
+    0,
+    expect.stringContaining('11111 got 1 list with 1 drug for 2 of 2 plans'),
+  ]);
+  server.publish('drugs.json', '<html>Not found</html>');
+  const second = await runFetch(line);
+  expect([second.code, second.errors]).toEqual([
+    1,
+    expect.stringContaining('the server sent a web page instead'),
+  ]);
+  const body = { county: '48201', planYear: 2027, people: [{ age: 34, drugs: [{ rxcui: '7318' }] }] };
+  const { items } = await (await call('POST', '/v1/quotes', { body, headers })).json();
+  expect(items[0].drugs).toMatchObject([{ coverage: 'generic-listed' }]);
 });
 
 test('state-based exchanges are fetched together, and their insurers are told apart', async () => {

@@ -2,6 +2,7 @@ import { expect, setDefaultTimeout, test } from 'bun:test';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { zipSync } from 'fflate';
+import { rxTerms, toDrugsJson } from '../../cli/drugs/drugs-json.fixture.ts';
 import { FileServer } from '../../cli/fetch/file-server.fixture.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
 import { makeMarketFiles } from '../fixtures/market-files.ts';
@@ -115,7 +116,7 @@ test('--serve shows the site until Ctrl-C', async () => {
   expect(await child.exited).toBe(0);
 });
 
-test('fetch --publish needs no server, and takes the examples out', async () => {
+test('fetch --publish needs no server, takes the examples out, and adds drug lists', async () => {
   const [folder, server, files] = [makeFolder(), await FileServer.start(), makeMarketFiles([400, 450])];
   for (const [name, text] of Object.entries({
     'plan-attributes-puf': files['plans.csv'],
@@ -136,6 +137,19 @@ test('fetch --publish needs no server, and takes the examples out', async () => 
   expect(fetched).toMatchObject({ code: 0, output: has('replacing 55.\nTX 2026: removed.') });
   const { subsidy, previousPlans } = await quote(folder, { include: ['previousPlans'] });
   expect([subsidy.benchmark, previousPlans]).toEqual([450, []]);
+  await expect((await openMarkets(join(folder, 'site'))).drugNames()).rejects.toThrow('No drug names');
+
+  const zip = (name: string, text: string) => zipSync({ [name]: Buffer.from(text) });
+  server.publish('urls.zip', zip('urls.csv', `State,Issuer ID,URL Submitted\nTX,99901,${server.url}/index`));
+  server.publish('index', JSON.stringify({ formulary_urls: [`${server.url}/drugs`] }));
+  server.publish('drugs', toDrugsJson([7310], ['99901TX0010001']));
+  server.publish('names.zip', zip('RxTerms.txt', rxTerms));
+  const urls = ['--drug-indexes-url', `${server.url}/urls.zip`, '--rxterms-url', `${server.url}/names.zip`];
+  const drugs = ['--drugs', '--allow-origin', server.url, ...urls];
+  const again = await planbase(folder, ['fetch', '2027', '--publish', 'site', ...from, ...drugs]);
+  expect(again).toMatchObject({ code: 0, errors: has('Drug lists for TX 2027: 1 of 1 insurer.') });
+  const { items } = await quote(folder, { people: [{ age: 40, drugs: [{ rxcui: '7318' }] }] });
+  expect(items.map((item) => item.drugs[0].coverage)).toEqual(['generic-listed', 'unknown']);
 });
 
 test('census --from quotes an employer from a URL', async () => {
