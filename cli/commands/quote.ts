@@ -3,6 +3,7 @@ import { onInterrupt, unlessAborted } from '../../local/interrupt.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import type { Quote } from '../../src/plan/types.ts';
+import { addDrugs } from '../quote/drugs.ts';
 import { describeQuote } from '../quote/print.ts';
 import { explainRefusal, fromOption, openQuoterOrExamples } from '../quote/quoter.ts';
 import { householdOptions, readRequest, toRequest } from '../quote/request.ts';
@@ -30,6 +31,7 @@ export const quote = defineCommand(
     exitCodes: '1 if the request was refused.',
     examples: [
       'quote --zip 77004 --age 34 --age 8 --income 38000',
+      'quote --zip 77004 --age 58 --drug "eliquis 5 mg+price=550" --drug "lipitor 20"',
       'quote --from site --zip 77004 --age 40 --age 42+covered --income 45000',
       'quote --from https://plans.example.com --request household.json --json',
     ],
@@ -40,9 +42,12 @@ export const quote = defineCommand(
     const other = names.find((name) => values[name]?.length);
     if (file !== undefined && other !== undefined)
       throw new UsageError(`Give --request or --${other}, not both.`);
-    const given = file === undefined ? toRequest(values) : await readRequest(file);
+    const household = file === undefined ? toRequest(values) : undefined;
+    let given = file === undefined ? household : await readRequest(file);
     const signal = onInterrupt();
     const quoter = await unlessAborted(signal, openQuoterOrExamples(values, env, signal));
+    if (household !== undefined && values.drug.length > 0)
+      given = await unlessAborted(signal, addDrugs(household, values.drug, quoter, org));
     const response = await unlessAborted(
       signal,
       quoter.post('/v1/quotes', org === undefined ? given : { org, ...(given as object) }),

@@ -1,7 +1,9 @@
 /** A quote for a terminal of 100 columns. */
 import { toPrintable } from '../../src/lib/printable.ts';
 import { toDollars, toMoney } from '../../src/plan/cost-sharing.ts';
+import { isDrugNote } from '../../src/plan/drugs/notes.ts';
 import type { Quote, QuoteItem } from '../../src/plan/types.ts';
+import { describeDrugs } from './drugs.ts';
 
 const width = 100;
 const gap = '  ';
@@ -35,7 +37,7 @@ export function describeQuote(quote: Quote, origin: string): string[] {
     leftOutTotal > 0 && `Plans left out because they cannot be priced: ${leftOutTotal}. --json names them.`,
     ...new Set(
       items.flatMap(({ planName, objectId, notes = [] }) =>
-        notes.map(({ text }) => `${planName ?? objectId}: ${text}`),
+        notes.filter((note) => !isDrugNote(note)).map(({ text }) => `${planName ?? objectId}: ${text}`),
       ),
     ),
     ...assumptions.map(({ text }) => text),
@@ -49,7 +51,8 @@ export function describeQuote(quote: Quote, origin: string): string[] {
             .map((line, at) => (at === 0 ? indent : ' '.repeat(indent.length)) + line)
         : [],
     );
-  return [...wrap(above, ''), '', ...(items.length > 0 ? [...toTable(items), ''] : []), ...wrap(below, '- ')];
+  const table = toTable(items).flatMap((row, at) => [row, ...wrap(describeDrugs(items[at - 1]), '    ')]);
+  return [...wrap(above, ''), '', ...(items.length > 0 ? [...table, ''] : []), ...wrap(below, '- ')];
 }
 
 function toTable(items: readonly QuoteItem[]): string[] {

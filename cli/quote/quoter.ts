@@ -20,7 +20,8 @@ type Source = Readonly<Partial<Record<'from' | 'url' | 'token' | 'org', string |
 export interface Quoter {
   /** Completes "The plans are …". */
   readonly origin: string;
-  /** Sends a request that changes nothing. Throws a CliError if nothing responds. */
+  /** Both send a request that changes nothing, and throw a CliError if nothing responds. */
+  get(path: string): Promise<Response>;
   post(path: string, body: unknown): Promise<Response>;
 }
 
@@ -43,6 +44,7 @@ export async function openQuoter(source: Source, env: Environment, signal: Abort
   const api = { ...opened, newToken: reuseToken(opened.newToken) };
   return {
     origin: `from Planbase at ${api.url}`,
+    get: (path) => send(api, 'GET', path, undefined, signal),
     post: (path, body) => send(api, 'POST', path, body, signal),
   };
 }
@@ -87,6 +89,7 @@ async function openPublished(readFile: ReadFile, toOrigin: (date: string) => str
   });
   return {
     origin: toOrigin(folder.manifest.date),
+    get: (path) => api.fetch(new Request(`published:${path}`)),
     post: (path, body) =>
       api.fetch(new Request(`published:${path}`, { method: 'POST', body: JSON.stringify(body) })),
   };

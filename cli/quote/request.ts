@@ -27,13 +27,21 @@ export const householdOptions = {
     value: 'AMOUNT',
     text: "The household's income for the year. Without it, premiums are before any tax credit.",
   },
+  drug: {
+    value: 'DRUG',
+    isRepeated: true,
+    text: 'A prescription drug by name or RxCUI, such as "eliquis 5 mg"; repeat it for each. Add +price=550 for the full price of one fill, +fills=4 instead of 12 a year, or +person=2 for the second --age.',
+  },
   year: { value: 'YEAR', text: 'The plan year. Default: the newest.' },
   metal: { value: 'LEVEL', isRepeated: true, text: 'Only plans of this metal level, such as Silver.' },
-  limit: { value: 'N', text: 'How many plans to show, lowest premium first. Default: 20.' },
+  limit: {
+    value: 'N',
+    text: 'How many plans to show, lowest premium first, or with --drug lowest yearly cost. Default: 20.',
+  },
 } as const satisfies Options;
 
 /** The quote itself checks the ranges. */
-export function toRequest(values: Values<typeof householdOptions>): object {
+export function toRequest(values: Values<typeof householdOptions>) {
   const { zip, county, age, income, year, metal, limit } = values;
   if ((zip ?? county) === undefined) throw new UsageError('Give the place: --zip 77004.');
   if (age.length === 0) throw new UsageError("Give each person's age: --age 34 --age 8.");
@@ -60,7 +68,7 @@ function toPerson(text: string): QuotePerson {
   return Object.assign({ age: toInteger('--age', age) }, ...words.map((word) => facts.get(word)));
 }
 
-function toInteger(option: string, text: string): number {
+export function toInteger(option: string, text: string): number {
   if (!/^\d{1,4}$/.test(text)) throw new UsageError(`${option} takes a whole number.`);
   return Number(text);
 }

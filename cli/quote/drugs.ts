@@ -1,0 +1,112 @@
+/** `quote --drug`: finds drugs by name in this process, and shows how each plan covers them. */
+import { CliError } from '../../local/cli-error.ts';
+import { UsageError } from '../../src/commands/command.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
+import { toDollars } from '../../src/plan/cost-sharing.ts';
+import { nameProduct } from '../../src/plan/drugs/catalog.ts';
+import { listRestrictions, nameDrug } from '../../src/plan/drugs/notes.ts';
+import { openSearch } from '../../src/plan/drugs/search.ts';
+import type { DrugNames, Prescription, QuotedDrug, QuoteItem, QuotePerson } from '../../src/plan/types.ts';
+import { readAmount } from '../../src/plan-files/sheets/cells.ts';
+import { explainRefusal, type Quoter } from './quoter.ts';
+import { toInteger } from './request.ts';
+
+const maxChoices = 15;
+
+/** Returns the request with the drugs of the options, sorted by yearly cost. */
+export async function addDrugs<Request extends { readonly people: readonly QuotePerson[] }>(
+  request: Request,
+  options: readonly string[],
+  quoter: Quoter,
+  org: string | undefined,
+) {
+  const asked = options.map((text) => readOption(text, request.people.length));
+  const isCode = (name: string) => /^\d+$/.test(name);
+  const names = asked.every(({ name }) => isCode(name)) ? { items: [] } : await readNames(quoter, org);
+  const search = openSearch(names);
+  const people = request.people.map((person, at) => ({
+    ...person,
+    drugs: asked
+      .filter((each) => each.person === at + 1)
+      .map(({ name, amounts }) => ({ rxcui: isCode(name) ? name : findCode(name, search), ...amounts })),
+  }));
+  return { ...request, people, sort: 'yearlyCost' };
+}
+
+function readOption(text: string, peopleCount: number) {
+  const [name = '', ...settings] = text.split(/\+(?=\w+=)/);
+  const amounts: Omit<Prescription, 'rxcui'> = {};
+  let person = 1;
+  for (const [key, value = ''] of settings.map((each) => each.trim().split('='))) {
+    const price = key === 'price' ? readAmount(value) : undefined;
+    if (price !== undefined) amounts.price = price;
+    else if (key === 'fills') amounts.fills = toInteger('+fills', value);
+    else if (key === 'person') person = toInteger('+person', value);
+    else throw new UsageError('After a name, --drug takes only +price=DOLLARS, +fills=N, and +person=N.');
+  }
+  if (person < 1 || person > peopleCount)
+    throw new UsageError(`+person must be from 1 to ${peopleCount}, in the order of --age.`);
+  return { name: name.trim(), person, amounts };
+}
+
+async function readNames(quoter: Quoter, org: string | undefined): Promise<DrugNames> {
+  const response = await quoter.get(
+    `/v1/drug-names${org === undefined ? '' : `?org=${encodeURIComponent(org)}`}`,
+  );
+  if (!response.ok) throw new CliError(`Drugs cannot be found by name. ${await explainRefusal(response)}`);
+  // The API returns what the contract says.
+  return (await response.json()) as DrugNames;
+}
+
+/** Many drugs have similar names, so it takes only a clear match, and otherwise lists the choices. */
+function findCode(name: string, search: ReturnType<typeof openSearch>): string {
+  const matches = search(name, maxChoices);
+  const [best] = matches;
+  if (best === undefined) throw new CliError(toPrintable(`No drug matches "${name}". Try fewer words.`));
+  const [product, other] = matches
+    .filter(({ score }) => score === best.score)
+    .flatMap(({ products }) => products);
+  if (product !== undefined && other === undefined && !best.hasTypo) return product.rxcui;
+  const choices = matches.flatMap((match) =>
+    match.products.map((each) => `  --drug ${each.rxcui.padEnd(8)} ${nameProduct(match, each)}`),
+  );
+  const rest = choices.length > maxChoices ? ['For other choices, add the strength.'] : [];
+  const lines = [`Which drug do you mean by "${name}"?`, ...choices.slice(0, maxChoices), ...rest];
+  throw new CliError(lines.map(toPrintable).join('\n'));
+}
+
+const coverages = {
+  listed: 'covered',
+  'generic-listed': 'only its generic is covered',
+  'not-listed': 'not covered',
+  unknown: 'coverage unknown',
+} as const;
+
+const reasons = {
+  'needs-price': 'add +price to see the cost',
+  'needs-generic-price': 'name the generic with +price to see the cost',
+  'unknown-tier': 'cost unknown',
+  'unknown-cost-sharing': 'cost unknown',
+  'unknown-coverage': undefined,
+} as const;
+
+/** Returns the lines below a plan. */
+export function describeDrugs(item: QuoteItem | undefined): string[] {
+  if (item?.drugs === undefined) return [];
+  const { yearlyCost, yearlyCostAtLeast, drugListDate } = item;
+  const cost = yearlyCost === undefined ? `at least ${toDollars(yearlyCostAtLeast)}` : toDollars(yearlyCost);
+  const list = drugListDate === undefined ? 'No drug list is loaded.' : `Drug list of ${drugListDate}.`;
+  return [...item.drugs.map(describeDrug), `Yearly cost with premiums: ${cost}. ${list}`];
+}
+
+function describeDrug(drug: QuotedDrug): string {
+  const { coverage, alternative, tier, cost, costUnknownReason } = drug;
+  const facts = [
+    coverages[coverage],
+    coverage === 'not-listed' && alternative !== undefined && `but ${nameDrug(alternative)} is`,
+    tier,
+    ...listRestrictions(drug),
+    costUnknownReason === undefined ? `adds ${toDollars(cost)} a year` : reasons[costUnknownReason],
+  ];
+  return `${nameDrug(drug)}: ${facts.filter(Boolean).join(', ')}.`;
+}
