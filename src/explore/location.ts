@@ -17,6 +17,7 @@ export const privateNames = [
   'previousIncome',
   'householdSize',
   'care',
+  'drug',
   'services',
   'usesTobacco',
   'isPregnant',

@@ -98,3 +98,21 @@ test('all benefits can be attached, also those that do not differ', async () => 
   await page.getByRole('row', { name: 'Preventive care' }).waitFor();
   expect(await countPages()).toBeGreaterThan(1);
 });
+
+test('drugs and their search have no barriers, and no URL names one', async () => {
+  await page.emulateMedia({ media: 'screen' });
+  await page.goto(
+    `${url}/explore#zipCode=77004&age=52&age=50&drug=0_617318&currentPlan=${request.currentPlan}`,
+  );
+  await page.getByText('only the generic of LIPITOR').first().waitFor();
+  await page.getByRole('button', { name: 'My care and drugs' }).click();
+  await page.getByLabel('Add a drug').pressSequentially('ozempic');
+  await page.getByRole('button', { name: 'Add OZEMPIC' }).waitFor();
+  await expectGoodView(page);
+  await page.getByRole('button', { name: 'Add OZEMPIC' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'See plans' }).click();
+  await page.getByRole('button', { name: 'Add drug prices' }).first().waitFor();
+  await expectGoodView(page);
+  const urls = [page.url(), ...browser.requests.map((each) => each.url())];
+  expect(urls.filter((each) => /ozem|lipitor|617318|2398842/i.test(each))).toEqual([]);
+});

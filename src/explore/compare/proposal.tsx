@@ -1,7 +1,9 @@
 import type { ComponentChildren } from 'preact';
+import { isDrugNote } from '../../plan/drugs/notes.ts';
 import { nameIssuer } from '../../plan/id.ts';
 import { findKind } from '../../plan/kind.ts';
 import type { Renewal } from '../../plan/types.ts';
+import { listDrugChanges } from '../drugs/words.ts';
 import { listRenewalFigures } from '../finder/figures.ts';
 import { FictionalNote, listAssumptions } from '../finder/notes.tsx';
 import type { Offer } from '../finder/quotes.ts';
@@ -38,7 +40,7 @@ export function Proposal(given: ProposalProps) {
   const covered = shopper.people.filter((_, index) => quote?.people[index]?.isQuoted).map(({ age }) => age);
   // The current plan's own caveat has last year's ages.
   const renewalNotes = (renewal?.notes ?? [])
-    .filter(({ code }) => code !== 'year-younger')
+    .filter((note) => note.code !== 'year-younger' && !isDrugNote(note))
     .map(say.renewalNote);
   const about = {
     [t('Prepared for')]: client.trim(),
@@ -60,6 +62,7 @@ export function Proposal(given: ProposalProps) {
         <p>
           <b>{say.renewal(renewal)}</b>{' '}
           {listRenewalFigures(renewal).map(({ name, text }) => `${name}: ${text}. `)}
+          {listDrugChanges(renewal).join(' ')}
         </p>
       )}
       <table>
@@ -80,6 +83,7 @@ export function Proposal(given: ProposalProps) {
         </thead>
         {quote !== undefined && <Premiums plans={plans} />}
         <Rows of={rows.costs.filter(({ term }) => term !== 'premium')} />
+        <Rows of={rows.drugs} />
         <Rows of={shown} />
       </table>
       <p>
@@ -117,7 +121,8 @@ function chooseServices({ services, people }: Shopper, rows: Comparison, plans: 
       },
   );
   const others = all.filter((row) => !added.includes(row));
-  const room = Math.max(maxServices - added.length, 0);
+  // A drug's row is about twice as high.
+  const room = Math.max(maxServices - added.length - 2 * rows.drugs.length, 0);
   return { shown: [...added, ...others.slice(0, room)], leftOut: others.length - room };
 }
 

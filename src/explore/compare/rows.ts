@@ -2,7 +2,8 @@ import { byImportance, findOutside, isImportant, listServices, type Service } fr
 import { toMoney } from '../../plan/cost-sharing.ts';
 import { nameIssuer } from '../../plan/id.ts';
 import { findKind } from '../../plan/kind.ts';
-import type { Plan, Quote } from '../../plan/types.ts';
+import type { Plan, Quote, QuotedDrug } from '../../plan/types.ts';
+import { describeCoverage, describeDrugList, listDrugTerms, nameOwnDrug } from '../drugs/words.ts';
 import { type Figure, listOfferFigures, listPlanFigures } from '../finder/figures.ts';
 import { listOfferNotes } from '../finder/notes.tsx';
 import { listTraits } from '../finder/offer-card.tsx';
@@ -44,6 +45,7 @@ export interface Row {
 
 export interface Comparison {
   readonly costs: readonly Row[];
+  readonly drugs: readonly Row[];
   readonly mainCare: readonly Row[];
   readonly otherCare: readonly Row[];
   readonly network: readonly Row[];
@@ -101,6 +103,14 @@ export function listRows(plans: readonly Compared[]): Comparison {
       term,
     ),
   );
+  const [taken = []] = plans
+    .map(({ offer }) => offer?.item.drugs ?? [])
+    .toSorted((a, b) => b.length - a.length);
+  const drugs = taken.map((drug) => toRow(nameOwnDrug(drug, taken), ({ offer }) => toDrugValue(drug, offer)));
+  if (drugs.length > 0)
+    drugs.push(
+      toRow(t('Drug list (formulary)'), ({ offer }) => offer && { text: describeDrugList(offer.item) }),
+    );
   const about = [
     toRow(t('Insurer'), ({ plan }) => ({ text: nameIssuer(plan) ?? '–' })),
     toRow(t('Plan type'), ({ plan }) => ({ text: plan.planType, term: toPlanTypeTerm(plan.planType) })),
@@ -130,7 +140,7 @@ export function listRows(plans: readonly Compared[]): Comparison {
     services
       .filter(({ service }) => isImportant(service) === isFirst)
       .map(({ service, row }) => ({ ...row, code: service.code }));
-  return { costs, mainCare: pick(true), otherCare: pick(false), network, about };
+  return { costs, drugs, mainCare: pick(true), otherCare: pick(false), network, about };
 }
 
 /** Returns the quote whose household is the shopper's as entered; those of earlier years have younger people. */
@@ -166,6 +176,13 @@ function summarizeOutside(plan: Plan): Value | undefined {
         ? []
         : missing.map((each) => t('{name}: no price given', { name: say.benefit(each) })),
   };
+}
+
+/** In an earlier year, people have other positions if a child was not born yet. */
+function toDrugValue({ rxcui, person }: QuotedDrug, offer: Offer | undefined): Value | undefined {
+  const same = offer?.item.drugs?.filter((each) => each.rxcui === rxcui);
+  const drug = same?.find((each) => each.person === person) ?? same?.[0];
+  return drug && { text: describeCoverage(drug), amount: drug.cost, notes: listDrugTerms(drug) };
 }
 
 function toValue(service: Service, isUniform: boolean): Value {

@@ -12,13 +12,16 @@ export function Table(given: {
   readonly ids: readonly string[];
 }) {
   const { plans, ids } = given;
-  const { costs, mainCare, otherCare, network, about } = given.rows;
+  const { costs, drugs, mainCare, otherCare, network, about } = given.rows;
   const groups = [
     { group: t('What it costs'), rows: costs },
+    { group: t('Prescription drugs'), rows: drugs },
     { group: t('What you pay for care'), rows: mainCare },
     { group: t('Other care'), rows: [...otherCare, ...network] },
     { group: t('About the plan'), rows: about },
   ].filter(({ rows }) => rows.length > 0);
+  // Nobody can decide without these, even if they are the same.
+  const isAlwaysShown = (rows: Comparison['costs']) => rows === costs || rows === drugs;
   const newestYear = Math.max(...plans.map(({ plan }) => plan.planYear ?? 0));
   const toPlan = (id: string) => ({ view: '', plan: id, compare: ids });
   return (
@@ -61,15 +64,14 @@ export function Table(given: {
           </tr>
         </tbody>
         {groups.map(({ group, rows }) => (
-          <tbody key={group} class={rows.every(({ isSame }) => isSame) && rows !== costs ? 'same' : ''}>
+          <tbody key={group} class={rows.every(({ isSame }) => isSame) && !isAlwaysShown(rows) ? 'same' : ''}>
             <tr class="group">
               <th scope="rowgroup" colSpan={plans.length + 1}>
                 {group}
               </th>
             </tr>
             {rows.map(({ name, term, cells, isSame }) => (
-              // Nobody can decide without the costs, even if they are the same.
-              <tr key={name} class={isSame && rows !== costs ? 'same' : ''}>
+              <tr key={name} class={isSame && !isAlwaysShown(rows) ? 'same' : ''}>
                 <th scope="row">
                   <Term of={term}>{name}</Term>
                 </th>

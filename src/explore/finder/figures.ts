@@ -29,6 +29,21 @@ function toFigure(name: string, term: TermName, amount: number | undefined, note
   return { name, term, amount, text: amount === undefined ? t('Unknown') : toDollars(amount), notes };
 }
 
+function toYearlyCost(
+  name: string,
+  { yearlyCost, yearlyCostAtLeast }: QuoteItem,
+  notes: string[] = [],
+): Figure {
+  const figure = toFigure(name, 'yearlyCost', yearlyCost, notes);
+  if (yearlyCostAtLeast === undefined) return figure;
+  return { ...figure, text: t('At least {amount}', { amount: toDollars(yearlyCostAtLeast) }) };
+}
+
+function toWorstCase({ worstCase, drugs = [] }: QuoteItem): Figure {
+  const hasExtra = drugs.some(({ coverage }) => coverage === 'not-listed');
+  return toFigure(t('Worst case'), 'worstCase', worstCase, hasExtra ? [t('plus drugs not covered')] : []);
+}
+
 /** A family may have only an amount for each person. */
 function toLimit(
   name: string,
@@ -67,9 +82,8 @@ export function listOfferFigures(item: QuoteItem, quote: Quote, isDental: boolea
   const maximumName = isDental ? t('Out-of-pocket maximum for children') : t('Out-of-pocket maximum');
   const maximum = toLimit(maximumName, 'maximum', item.outOfPocketLimit, item.outOfPocketLimitPerPerson);
   if (isDental) return [premium, deductible, maximum];
-  const care = note('{amount} of it for care', item.careCost);
-  const year = toFigure(t('Estimated yearly cost'), 'yearlyCost', item.yearlyCost, care);
-  return [premium, year, toFigure(t('Worst case'), 'worstCase', item.worstCase), deductible, maximum];
+  const year = toYearlyCost(t('Estimated yearly cost'), item, note('{amount} of it for care', item.careCost));
+  return [premium, year, toWorstCase(item), deductible, maximum];
 }
 
 /** Returns the few amounts that a card has room for, besides the premium. */
@@ -82,11 +96,7 @@ export function listCardFigures(item: QuoteItem, isDental: boolean): Figure[] {
       : note('Drugs: {amount}', item.drugDeductible || undefined);
   const deductible = { ...medical, notes: [...medical.notes, ...drugs] };
   if (isDental) return [deductible];
-  return [
-    toFigure(t('Yearly cost'), 'yearlyCost', item.yearlyCost),
-    deductible,
-    toFigure(t('Worst case'), 'worstCase', item.worstCase),
-  ];
+  return [toYearlyCost(t('Yearly cost'), item), deductible, toWorstCase(item)];
 }
 
 /** Returns the monthly premiums of both years after the credit, and the change. */

@@ -1,16 +1,18 @@
 import { useState } from 'preact/hooks';
 import { careYears, findDefaultPrice } from '../../plan/care-years.ts';
 import type { Care, Quote } from '../../plan/types.ts';
+import { MyDrugs } from '../drugs/my-drugs.tsx';
 import { say, t, toServiceName } from '../language/language.ts';
 import { Sheet } from '../sheet.tsx';
 import { ServiceSearch } from './service-search.tsx';
 import { changeShopper, isCareYear, type Person, type Shopper } from './shopper.ts';
 
-/** The sheet that asks what care people expect, and which services each plan should show. */
+/** The sheet that asks which drugs people take, what care they expect, and which services each plan should show. */
 export function MyCare({ shopper, quote }: { readonly shopper: Shopper; readonly quote: Quote }) {
   const { people } = shopper;
   return (
     <Sheet id="care" label={t('My care and drugs')} done={t('See plans')}>
+      <MyDrugs shopper={shopper} quote={quote} />
       <ServiceSearch
         codes={shopper.services}
         onChange={(services) => changeShopper({ ...shopper, services })}

@@ -1,4 +1,6 @@
 import { toMoney } from '../../plan/cost-sharing.ts';
+import { rxTermsCredit } from '../../plan/drugs/catalog.ts';
+import { isDrugNote } from '../../plan/drugs/notes.ts';
 import { isYes } from '../../plan/kind.ts';
 import type { AssumptionCode } from '../../plan/note-codes.ts';
 import type { Note, Plan, Quote } from '../../plan/types.ts';
@@ -46,6 +48,7 @@ export function OfferNotes({ query, quote }: { readonly query: URLSearchParams; 
       <p>{say.disclaimer(quote)}</p>
       {/* A published page has its credits in the footer. */}
       {!isPublished && <p>{t(placesCredit)}</p>}
+      {!isPublished && query.has('drug') && <p lang="en">{rxTermsCredit}</p>}
     </section>
   );
 }
@@ -64,7 +67,7 @@ export function listAssumptions(query: URLSearchParams, quote: Quote): string[] 
 
 /** Returns what a reader must know about the amounts of one plan. */
 export function listOfferNotes({ item, quote: { planYear }, past }: Offer): string[] {
-  const texts = (item.notes ?? []).map(say.planNote);
+  const texts = (item.notes ?? []).filter((note) => !isDrugNote(note)).map(say.planNote);
   if (past === undefined) return texts;
   const values = {
     planYear,

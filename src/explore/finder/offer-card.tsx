@@ -1,12 +1,15 @@
 import type { ComponentChildren } from 'preact';
 import type { Price } from '../../plan/cost-sharing.ts';
+import { isDrugNote } from '../../plan/drugs/notes.ts';
 import type { Quote, QuoteItem } from '../../plan/types.ts';
 import { CompareBox, CompareLink } from '../compare/compared.tsx';
+import { PlanDrugs } from '../drugs/plan-drugs.tsx';
 import { ExplainedMetal, PlanType, Term, toPriceTerm } from '../glossary.tsx';
 import { say, t, toServiceName } from '../language/language.ts';
 import { toHref } from '../location.ts';
 import { Link, toPremium, toShownId } from '../parts.tsx';
 import { listTerms } from '../plan/terms.ts';
+import { openSheet } from '../sheet.tsx';
 import { type Figure, isBeforeCredit, listCardFigures } from './figures.ts';
 import { features, toPublicId } from './quotes.ts';
 
@@ -43,6 +46,7 @@ export function OfferCard(given: {
       <Figures of={listCardFigures(item, given.isDental === true)} isInList />
       <div class="details">
         {given.children}
+        <PlanDrugs item={item} onAddPrice={() => openSheet('care')} />
         {services.length > 0 && (
           <ul class="services">
             {services.map((service) => (
@@ -58,11 +62,13 @@ export function OfferCard(given: {
             ))}
           </ul>
         )}
-        {notes.map((note) => (
-          <p key={note.code} class="more">
-            {say.planNote(note)}
-          </p>
-        ))}
+        {notes
+          .filter((note) => !isDrugNote(note))
+          .map((note) => (
+            <p key={note.code} class="more">
+              {say.planNote(note)}
+            </p>
+          ))}
       </div>
       <p class="actions screen">
         <CompareBox query={query} id={id} name={planName}>

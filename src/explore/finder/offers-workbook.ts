@@ -1,6 +1,9 @@
 /** The finder's list as a workbook: the same filters, order and amounts, and all pages. */
+
+import { isDrugNote } from '../../plan/drugs/notes.ts';
 import type { Quote, QuoteItem } from '../../plan/types.ts';
 import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../../plan-files/sheets/sheet.ts';
+import { describeCoverage, describeDrugList, listDrugTerms, nameOwnDrug } from '../drugs/words.ts';
 import { countPlans, say, t, toServiceName } from '../language/language.ts';
 import { toLevelName, toVariantLabel } from '../language/levels.ts';
 import { toShownId } from '../parts.tsx';
@@ -26,7 +29,8 @@ function listColumns(quote: Quote, isDental: boolean): ItemColumn<QuoteItem>[] {
       const details = amount === undefined ? [[text, ...notes].join(' ')] : notes;
       return details.length === 0 ? [] : `${name}: ${details.join(', ')}.`;
     }),
-    ...(item.notes ?? []).map(say.planNote),
+    ...(item.notes ?? []).filter((note) => !isDrugNote(note)).map(say.planNote),
+    ...(item.drugs === undefined ? [] : [describeDrugList(item)]),
   ];
   return [
     { title: t('Plan'), value: ({ planName, objectId }) => planName ?? objectId },
@@ -40,6 +44,11 @@ function listColumns(quote: Quote, isDental: boolean): ItemColumn<QuoteItem>[] {
       title: name,
       format: 'money' as const,
       value: (item: QuoteItem) => listFigures(item)[at]?.amount,
+    })),
+    ...(first?.drugs ?? []).map((drug, at, all) => ({
+      title: nameOwnDrug(drug, all),
+      value: ({ drugs = [] }: QuoteItem) =>
+        drugs[at] && [describeCoverage(drugs[at]), ...listDrugTerms(drugs[at])].join('. '),
     })),
     ...(first?.services ?? []).map(({ service }, at) => ({
       title: toServiceName(service),

@@ -28,7 +28,11 @@ export function Picks({ query, quote }: { readonly query: URLSearchParams; reado
             query={query}
             quote={quote}
             item={item}
-            rule={lowest.map((name) => t(rules[name])).join(' · ')}
+            rule={lowest
+              .map((name) =>
+                t(name === 'yearlyCost' && item.drugs ? 'Lowest known yearly cost' : rules[name]),
+              )
+              .join(' · ')}
           >
             {cheapest !== undefined && <TradeOff item={item} cheapest={cheapest} />}
           </OfferCard>

@@ -27,9 +27,11 @@ export const features = {
   hasAdultDental: 'Dental for adults',
 } as const;
 
+const featureFilters = { coversDrugs: 'Covers all my drugs', ...features } as const;
+
 /** A feature that the page does not know keeps its name. */
 export const toFeatureName = (name: string): string =>
-  Object.hasOwn(features, name) ? t(features[name as keyof typeof features]) : name;
+  Object.hasOwn(featureFilters, name) ? t(featureFilters[name as keyof typeof featureFilters]) : name;
 
 type Sort = NonNullable<QuoteRequest['sort']>;
 
@@ -69,7 +71,7 @@ function listDentalServices(people: readonly Person[]): string[] {
 }
 
 function toPerson(given: Person, hasCare: boolean): QuotePerson {
-  const { care, relationship, needsNoCoverage, getsNoCredit, hasNoProgram, ...person } = given;
+  const { care, drugs = [], relationship, needsNoCoverage, getsNoCredit, hasNoProgram, ...person } = given;
   return {
     ...person,
     ...(relationship && { relationship }),
@@ -77,6 +79,7 @@ function toPerson(given: Person, hasCare: boolean): QuotePerson {
     ...(getsNoCredit && { isCreditEligible: false }),
     ...(hasNoProgram && { program: 'none' }),
     ...(hasCare && (typeof care === 'string' ? { careYear: care } : { care: [...care] })),
+    ...(hasCare && drugs.length > 0 && { drugs: [...drugs] }),
   };
 }
 
@@ -103,7 +106,7 @@ export function toRequest(query: URLSearchParams): QuoteRequest {
 export function toListRequest(query: URLSearchParams): QuoteRequest {
   const deductibleMax = toNumber(query.get('deductibleMax'));
   const netPremiumMax = toNumber(query.get('premiumMax'));
-  const wanted = Object.keys(features).filter((name) => query.has('feature', name));
+  const wanted = Object.keys(featureFilters).filter((name) => query.has('feature', name));
   return {
     ...toRequest(query),
     filter: {

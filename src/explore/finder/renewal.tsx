@@ -1,10 +1,12 @@
 import { toDollars } from '../../plan/cost-sharing.ts';
 import type { ChangeLine } from '../../plan/describe.ts';
+import { isDrugNote } from '../../plan/drugs/notes.ts';
 import { findKind } from '../../plan/kind.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
 import type { Plan, Quote, QuoteItem, QuoteRequest, Renewal } from '../../plan/types.ts';
 import { useLoaded } from '../api.ts';
 import { maxCompared } from '../compare/compared.tsx';
+import { listDrugChanges } from '../drugs/words.ts';
 import { ExplainedMetal } from '../glossary.tsx';
 import { countPlans, say, t } from '../language/language.ts';
 import { Changed, Link, Loaded, toPremium } from '../parts.tsx';
@@ -49,12 +51,22 @@ export function RenewalCard({ query, quote }: { readonly query: URLSearchParams;
               </Link>
             </div>
             <Figures of={listRenewalFigures(renewal)} />
+            {listDrugChanges(renewal).map((text) => (
+              <p key={text} class="note banner">
+                {text}
+              </p>
+            ))}
             <div class="halves">
               {before && after && <BenefitChanges before={before} after={after} isFamily={isFamily} />}
               <OtherPlans of={others} />
             </div>
             <p>
-              <small>{renewal.notes.map(say.renewalNote).join(' ')}</small>
+              <small>
+                {renewal.notes
+                  .filter((note) => !isDrugNote(note))
+                  .map(say.renewalNote)
+                  .join(' ')}
+              </small>
             </p>
             {quote.subsidy !== undefined && <PreviousIncome query={query} year={planYear - 1} />}
           </section>

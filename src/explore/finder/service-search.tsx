@@ -52,7 +52,7 @@ export function ServiceSearch({
         {text.trim() !== '' &&
           (found.length === 0 || found.some(({ code }) => code.endsWith('-drugs'))) &&
           t(
-            'Each plan’s drug list says whether it covers a drug, and in which tier. Its provider directory lists doctors and hospitals.',
+            'To check a particular drug, add it under “Prescription drugs.” Each plan’s provider directory lists doctors and hospitals.',
           )}
       </p>
       <p class="row">

@@ -1,6 +1,6 @@
 /** Who shops for a plan, as the parameters of the page have it. `location.ts` lists those that are private. */
 import { careYears } from '../../plan/care-years.ts';
-import type { Care, CareYearName, QuotePerson } from '../../plan/types.ts';
+import type { Care, CareYearName, Prescription, QuotePerson } from '../../plan/types.ts';
 import { readAges } from '../household.ts';
 import { navigate, type Query, toHref } from '../location.ts';
 
@@ -23,6 +23,7 @@ export interface Person extends Readonly<Partial<Record<Flag, boolean>>> {
   readonly relationship?: QuotePerson['relationship'] | undefined;
   /** A named year, or their own list. */
   readonly care: CareYearName | readonly Care[];
+  readonly drugs?: readonly Prescription[];
 }
 
 export interface Shopper {
@@ -56,6 +57,7 @@ export function readShopper(query: URLSearchParams): Shopper {
         ...Object.fromEntries(flags.filter(has).map((flag) => [flag, true])),
         relationship: relationships.find(has),
         care: parseCare(query.getAll('care')[index] ?? defaultCare),
+        drugs: readDrugs(query, index),
       };
     }),
     income: toNumber(query.get('income')),
@@ -83,6 +85,9 @@ export function writeShopper(shopper: Shopper): Query {
       ...relationships.map((name) => positions(name, ({ relationship }) => relationship === name)),
     ]),
     care: people.map(({ care }) => writeCare(care)),
+    drug: people.flatMap(({ drugs = [] }, index) =>
+      drugs.map(({ rxcui, fills, price }) => [index, rxcui, fills, price].join('_')),
+    ),
     income: `${income ?? ''}`,
     previousIncome: income === undefined ? '' : `${previousIncome ?? ''}`,
     householdSize: `${householdSize ?? ''}`,
@@ -90,6 +95,15 @@ export function writeShopper(shopper: Shopper): Query {
     services: shopper.services.join(),
     service: '',
   };
+}
+
+/** `drug=0_617310_12_9.5` has the person's position, the code, and optionally the fills and the price. */
+function readDrugs(query: URLSearchParams, index: number): Prescription[] {
+  return query.getAll('drug').flatMap((entry) => {
+    const [person, rxcui = '', fills, price] = entry.split('_');
+    if (person !== `${index}`) return [];
+    return { rxcui, ...(fills && { fills: Number(fills) }), ...(price && { price: Number(price) }) };
+  });
 }
 
 function writeCare(care: Person['care']): string {

@@ -36,6 +36,9 @@ export function describeShopper(query: URLSearchParams, quote: Quote | undefined
   const shopper = readShopper(query);
   const { people, income, previousIncome, householdSize } = shopper;
   const ages = people.map(describePerson).join(', ');
+  const drugs = people.flatMap((person, index) =>
+    quote?.people[index]?.isQuoted ? (person.drugs ?? []) : [],
+  ).length;
   const parts = [
     query.get('zipCode'),
     people.length === 1 ? t('Age {ages}', { ages }) : t('Ages {ages}', { ages }),
@@ -44,6 +47,9 @@ export function describeShopper(query: URLSearchParams, quote: Quote | undefined
     previousIncome !== undefined && t('{amount} the year before', { amount: toMoney(previousIncome) }),
     shopper.hasExemption && t('Catastrophic exemption'),
     readKind(query) !== 'dental' && describeCare(shopper, quote),
+    readKind(query) !== 'dental' &&
+      drugs > 0 &&
+      (drugs === 1 ? t('1 drug') : t('{count} drugs', { count: drugs })),
   ];
   return parts.filter(Boolean).join(' · ');
 }

@@ -70,6 +70,8 @@ export const assumption = toSpeaker({
   'first-quarter':
     'Las tarifas para pequeñas empresas pueden cambiar cada trimestre. Estas son las primeras del año, así que una cobertura que empiece después puede costar más.',
   care: 'La atención se calcula dentro de la red y en el orden indicado, con 12 meses de primas. De los límites de un beneficio, solo se aplican las consultas por año. Los precios reales varían.',
+  drugs:
+    'Los medicamentos se calculan después del resto de la atención de cada persona, además de las recetas que esta incluya, y como suministros de un mes. Las listas de medicamentos cambian durante el año: revise la de la aseguradora antes de inscribirse.',
 } satisfies Sentences<AssumptionCode>);
 
 const planNotes = {

@@ -302,8 +302,8 @@ export const texts = {
     'Vea cuánto cuesta un servicio o un tipo de medicamento en cada plan',
   'Therapy, insulin, MRI': 'Terapia, insulina, resonancia',
   'We found no service called “{text}”.': 'No encontramos ningún servicio llamado “{text}”.',
-  'Each plan’s drug list says whether it covers a drug, and in which tier. Its provider directory lists doctors and hospitals.':
-    'La lista de medicamentos de cada plan indica si cubre un medicamento y en qué nivel. Su directorio de proveedores indica los médicos y hospitales.',
+  'To check a particular drug, add it under “Prescription drugs.” Each plan’s provider directory lists doctors and hospitals.':
+    'Para consultar un medicamento en particular, agréguelo en “Medicamentos recetados”. El directorio de proveedores de cada plan indica los médicos y hospitales.',
   'Care that you expect': 'Atención que espera recibir',
   'Care for person {number}, age {age}': 'Atención de la persona {number}, de {age} años',
   'Little care': 'Poca atención',
@@ -433,4 +433,56 @@ export const texts = {
   'List all {count} below': 'Ver los {count} abajo',
   'Was your income different in {year}?': '¿Su ingreso fue distinto en {year}?',
   'Household income in {year}': 'Ingreso del hogar en {year}',
+
+  // Prescription drugs
+  'Prescription drugs': 'Medicamentos recetados',
+  'Add a drug by its brand or generic name':
+    'Agregue un medicamento por su marca o nombre genérico (en inglés)',
+  'Who takes it?': '¿Quién lo toma?',
+  'Person {number}, age {age}': 'Persona {number}, {age} años',
+  'Fills a year': 'Surtidos al año',
+  'The full price is what one fill costs without insurance; your pharmacy can tell you. It matters if a plan has a deductible or coinsurance for the drug, or does not cover it.':
+    'El precio total es lo que cuesta un surtido sin seguro; su farmacia se lo puede decir. Importa si el plan aplica un deducible o un coseguro al medicamento, o si no lo cubre.',
+  'We have no drug lists here. Each plan’s page links to the insurer’s own.':
+    'Aquí no tenemos listas de medicamentos. La página de cada plan tiene un enlace a la lista de la aseguradora.',
+  'We found no drug called “{text}”.': 'No encontramos ningún medicamento llamado “{text}”.',
+  'Did you mean one of these?': '¿Quiso decir uno de estos?',
+  'adds {amount} a year': 'suma {amount} al año',
+  'Lowest known yearly cost': 'El costo anual conocido más bajo',
+  '1 drug': '1 medicamento',
+  '{count} drugs': '{count} medicamentos',
+  'Covers all my drugs': 'Cubre todos mis medicamentos',
+  Covered: 'Cubierto',
+  'Only the generic is covered': 'Solo se cubre el genérico',
+  'Not covered': 'No cubierto',
+  'Coverage unknown': 'Se desconoce la cobertura',
+  'Tier: {tier}': 'Nivel: {tier}',
+  'prior authorization': 'autorización previa',
+  'step therapy': 'terapia escalonada',
+  'quantity limit': 'límite de cantidad',
+  'The brand {name} is covered': 'La marca {name} sí está cubierta',
+  'The cost depends on its full price': 'El costo depende de su precio total',
+  'To see the cost, add the generic with its price': 'Para ver el costo, agregue el genérico con su precio',
+  'We cannot tell what this tier costs': 'No podemos saber cuánto cuesta este nivel',
+  'The plan gives no price for this tier': 'El plan no indica el precio de este nivel',
+  'Check the insurer’s drug list': 'Revise la lista de medicamentos de la aseguradora',
+  '{name}, person {number}': '{name}, persona {number}',
+  'Add drug prices': 'Agregar los precios de los medicamentos',
+  'At least {amount}': 'Al menos {amount}',
+  'plus drugs not covered': 'más los medicamentos no cubiertos',
+  'We do not have this plan’s drug list.': 'No tenemos la lista de medicamentos de este plan.',
+  'Drug list as of {date}.': 'Lista de medicamentos al {date}.',
+  'See the insurer’s list': 'Ver la lista de la aseguradora',
+  '{name} is no longer covered in {year}.': '{name} deja de estar cubierto en {year}.',
+  'In {year}, only the generic of {name} is covered.': 'En {year}, solo se cubre el genérico de {name}.',
+  '{name} is newly covered in {year}.': '{name} pasa a estar cubierto en {year}.',
+  'The generic of {name} is newly covered in {year}.':
+    'El genérico de {name} pasa a estar cubierto en {year}.',
+  '{name} moves from the tier {from} to {to} in {year}.':
+    '{name} pasa del nivel {from} al nivel {to} en {year}.',
+  'In {year}, {name} has a new restriction: {added}.':
+    'En {year}, {name} tiene una nueva restricción: {added}.',
+  '{name} is not on the {year} drug list.': '{name} no está en la lista de medicamentos de {year}.',
+  'We cannot tell whether the coverage of {name} changes.':
+    'No podemos saber si cambia la cobertura de {name}.',
 };

@@ -2,6 +2,7 @@ import { nameIssuer, toPriorYearId } from '../../plan/id.ts';
 import { findKind } from '../../plan/kind.ts';
 import { listPlans, useLoaded } from '../api.ts';
 import { maxCompared } from '../compare/compared.tsx';
+import { PlanDrugs } from '../drugs/plan-drugs.tsx';
 import { HowToEnroll } from '../enroll/enroll.tsx';
 import { CopyLink } from '../finder/copy-link.tsx';
 import { listOfferFigures, listPlanFigures } from '../finder/figures.ts';
@@ -109,6 +110,12 @@ function StoredPlan(
               class="card"
               of={offer ? listOfferFigures(offer.item, offer.quote, isDental) : listPlanFigures(plan)}
             />
+            {offer?.item.drugs !== undefined && (
+              <section class="card part" aria-labelledby="drugs">
+                <h2 id="drugs">{t('Prescription drugs')}</h2>
+                <PlanDrugs item={offer.item} />
+              </section>
+            )}
             {(offer ? offer.past === undefined : !isSignedIn && !isQuoted(query)) && (
               <HowToEnroll plan={plan} />
             )}
