@@ -2,6 +2,7 @@ import type { Bench, LoneBench } from './bench.ts';
 import { bookBench } from './book.ts';
 import { countryBench } from './country.ts';
 import { dayBench } from './day.ts';
+import { drugsBench } from './drugs.ts';
 import { failoverBench } from './failover.ts';
 import { federalBench } from './federal.ts';
 import { fetchBench } from './fetch.ts';
@@ -23,6 +24,7 @@ export const benches: readonly (Bench | LoneBench)[] = [
   federalBench,
   quotesBench,
   bookBench,
+  drugsBench,
   stallsBench,
   countryBench,
   growthBench,
