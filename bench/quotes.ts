@@ -1,7 +1,7 @@
 import { type Api, call } from '../local/api.ts';
 import { table } from '../local/print.ts';
+import { assignCodes } from '../src/plan/care/service-codes.ts';
 import { toObjectId } from '../src/plan/id.ts';
-import { assignCodes } from '../src/plan/service-codes.ts';
 import type { Quote } from '../src/plan/types.ts';
 import { residentMiB } from '../test/support/memory.ts';
 import type { Bench, Place } from './bench.ts';

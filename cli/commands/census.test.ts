@@ -3,8 +3,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inTurns } from '../../src/lib/in-turns.ts';
+import { quoteSmallGroup } from '../../src/plan/group/small-group.ts';
 import { makeMarket, makePlan } from '../../src/plan/market.fixture.ts';
-import { quoteSmallGroup } from '../../src/plan/small-group.ts';
 import { textOf } from '../../src/plan-files/sheets/row.ts';
 import { openTables } from '../../src/plan-files/sheets/table.ts';
 

@@ -2,7 +2,7 @@ import { CliError } from '../../local/cli-error.ts';
 import { onInterrupt } from '../../local/interrupt.ts';
 import { defineCommand, UsageError, type Values } from '../../src/commands/command.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import { toMoney } from '../../src/plan/cost-sharing.ts';
+import { toMoney } from '../../src/plan/care/cost-sharing.ts';
 import type { GroupQuote } from '../../src/plan/types.ts';
 import { readCensus } from '../../src/plan-files/census/read-census.ts';
 import {

@@ -1,7 +1,8 @@
 /** The insurers and medical plans that drug lists can belong to. */
-import { toPlanId } from '../../src/plan/crosswalk.ts';
+
 import { parsePlanId } from '../../src/plan/drugs/lists.ts';
 import { findKind } from '../../src/plan/kind.ts';
+import { toPlanId } from '../../src/plan/renewal/crosswalk.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { getOrAdd } from '../../src/plan-files/cms/values.ts';
 

@@ -1,6 +1,7 @@
 /** The cost sharing of the example market's plans. All amounts are made up. */
+
+import type { BenefitDraft } from '../../src/plan/document/make.ts';
 import type { Variant } from '../../src/plan/id.ts';
-import type { BenefitDraft } from '../../src/plan/make.ts';
 
 export interface Design {
   readonly metalLevel: string;

@@ -1,8 +1,9 @@
 /** A made-up but complete market in five Texas counties, for two years. The same input always gives the same plans. */
+
+import { makePlan, type PlanDraft } from '../../src/plan/document/make.ts';
 import type { Variant } from '../../src/plan/id.ts';
 import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
-import { makePlan, type PlanDraft } from '../../src/plan/make.ts';
-import { ageBands } from '../../src/plan/premium.ts';
+import { ageBands } from '../../src/plan/rating/premium.ts';
 import type { Plan, Premium } from '../../src/plan/types.ts';
 import {
   type Design,

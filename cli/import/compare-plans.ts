@@ -1,6 +1,6 @@
 import type { Line } from '../../src/json/lines.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import { type ChangeLine, describeChanges, writeLine } from '../../src/plan/describe.ts';
+import { type ChangeLine, describeChanges, writeLine } from '../../src/plan/document/describe.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { describeDeclaration } from '../../src/plan-files/declarations.ts';
 import type { Step } from '../../src/plan-files/steps.ts';

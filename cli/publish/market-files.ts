@@ -1,6 +1,6 @@
 /** Writes the files of one state and year. */
 import { stateOfCounty } from '../../src/places/counties.ts';
-import { type BenchmarkPlans, listStatewidePlans } from '../../src/plan/declaration.ts';
+import { type BenchmarkPlans, listStatewidePlans } from '../../src/plan/rating/declaration.ts';
 import type { Premium } from '../../src/plan/types.ts';
 import {
   type CountyFile,

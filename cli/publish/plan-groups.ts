@@ -1,7 +1,7 @@
 /** Collects plans for publishing. It keeps them as texts, each distinct one once, so that a whole country fits in memory. */
 import { stateOfCounty } from '../../src/places/counties.ts';
-import { toQuotedTerms } from '../../src/plan/rate-card.ts';
-import { listSoldCounties } from '../../src/plan/stated-rates.ts';
+import { listSoldCounties } from '../../src/plan/document/stated-rates.ts';
+import { toQuotedTerms } from '../../src/plan/rating/rate-card.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { type PackedPlans, packBenefit } from '../../src/published/packed-plans.ts';
 import type { PackedTerms } from '../../src/published/packed-terms.ts';

@@ -2,7 +2,7 @@
 import { CliError } from '../../local/cli-error.ts';
 import { UsageError } from '../../src/commands/command.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import { toDollars } from '../../src/plan/cost-sharing.ts';
+import { toDollars } from '../../src/plan/care/cost-sharing.ts';
 import { nameProduct } from '../../src/plan/drugs/catalog.ts';
 import { listRestrictions, nameDrug } from '../../src/plan/drugs/notes.ts';
 import { openSearch } from '../../src/plan/drugs/search.ts';

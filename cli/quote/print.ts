@@ -1,6 +1,6 @@
 /** A quote for a terminal of 100 columns. */
 import { toPrintable } from '../../src/lib/printable.ts';
-import { toDollars, toMoney } from '../../src/plan/cost-sharing.ts';
+import { toDollars, toMoney } from '../../src/plan/care/cost-sharing.ts';
 import { isDrugNote } from '../../src/plan/drugs/notes.ts';
 import type { Quote, QuoteItem } from '../../src/plan/types.ts';
 import { describeDrugs } from './drugs.ts';

@@ -1,4 +1,4 @@
-import { type FieldValue, listNodes } from '../plan/tree.ts';
+import { type FieldValue, listNodes } from '../plan/document/tree.ts';
 import type { Plan } from '../plan/types.ts';
 import { tree } from './generated/tree.ts';
 import { listPlaces } from './places.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { gzipSync } from 'node:zlib';
-import { findServices } from '../plan/benefits.ts';
-import { toPrice } from '../plan/cost-sharing.ts';
+import { findServices } from '../plan/care/benefits.ts';
+import { toPrice } from '../plan/care/cost-sharing.ts';
 import type { Plan } from '../plan/types.ts';
 import { build } from './build.ts';
 

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { ChangeLine } from '../plan/describe.ts';
+import type { ChangeLine } from '../plan/document/describe.ts';
 import { parseObjectId } from '../plan/id.ts';
 import type { QuoteItem } from '../plan/types.ts';
 import type { Loading } from './api.ts';

@@ -1,7 +1,7 @@
 import { tree } from '../es/generated/tree.ts';
 import { canonical } from '../json/canonical.ts';
+import { forEachNode, forEachPossibleNode } from '../plan/document/tree.ts';
 import { states } from '../plan/states.ts';
-import { forEachNode, forEachPossibleNode } from '../plan/tree.ts';
 import type { Plan } from '../plan/types.ts';
 import type { Fault } from '../routes/generated/validators.js';
 

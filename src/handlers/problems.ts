@@ -1,6 +1,6 @@
 import type { Principal } from '../auth/principal.ts';
 import { tree } from '../es/generated/tree.ts';
-import { listNodes } from '../plan/tree.ts';
+import { listNodes } from '../plan/document/tree.ts';
 import { problem } from '../routes/answer.ts';
 import type { Fault } from '../routes/generated/validators.js';
 import type { Clash } from '../store/commit.ts';

@@ -1,6 +1,6 @@
-import type { Rates } from '../plan/premium.ts';
-import { type PlanCard, type RateCard, toPlanCard } from '../plan/rate-card.ts';
-import { listCounties } from '../plan/stated-rates.ts';
+import { listCounties } from '../plan/document/stated-rates.ts';
+import type { Rates } from '../plan/rating/premium.ts';
+import { type PlanCard, type RateCard, toPlanCard } from '../plan/rating/rate-card.ts';
 import type { Plan } from '../plan/types.ts';
 import { type Sale, toSale } from './sale.ts';
 

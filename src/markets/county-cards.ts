@@ -1,4 +1,4 @@
-import { measureRateCard, type RateCard, toPlanCard, toRateCard } from '../plan/rate-card.ts';
+import { measureRateCard, type RateCard, toPlanCard, toRateCard } from '../plan/rating/rate-card.ts';
 import type { Change } from './change.ts';
 import type { Entry, Source } from './entry.ts';
 import { findPlans, maxCardBytes, maxCountyPlans, readPlans, TooManyPlans } from './find-plans.ts';

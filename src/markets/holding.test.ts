@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import plan from '../../test/fixtures/plan.json' with { type: 'json' };
-import { toPlanCard, toRateCard } from '../plan/rate-card.ts';
+import { toPlanCard, toRateCard } from '../plan/rating/rate-card.ts';
 import { Change } from './change.ts';
 import { CountyYears } from './county-years.ts';
 import { Holding } from './holding.ts';

@@ -1,6 +1,6 @@
 import { inTurns } from '../lib/in-turns.ts';
 import { loadZipCodes } from '../places/load-zip-codes.ts';
-import type { RateCard } from '../plan/rate-card.ts';
+import type { RateCard } from '../plan/rating/rate-card.ts';
 import type { Markets } from '../quoting/markets.ts';
 import { CountyCards } from './county-cards.ts';
 import { CountyYears } from './county-years.ts';

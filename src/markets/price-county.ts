@@ -1,7 +1,7 @@
 import { nextTurn } from '../lib/in-turns.ts';
-import { type Person, toHousehold } from '../plan/household.ts';
-import { appliesAt, monthlyPremium, type Place } from '../plan/premium.ts';
-import { toListedCosts } from '../plan/yearly-cost.ts';
+import { toListedCosts } from '../plan/care/yearly-cost.ts';
+import { type Person, toHousehold } from '../plan/rating/household.ts';
+import { appliesAt, monthlyPremium, type Place } from '../plan/rating/premium.ts';
 import { maxPlansOfAllYears, TooManyPlans } from './find-plans.ts';
 import type { MarketReader } from './market-reader.ts';
 

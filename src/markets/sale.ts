@@ -1,4 +1,4 @@
-import { listSoldCounties } from '../plan/stated-rates.ts';
+import { listSoldCounties } from '../plan/document/stated-rates.ts';
 import type { Plan } from '../plan/types.ts';
 
 /** Stands for the year of a plan that states none. */

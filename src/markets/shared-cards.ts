@@ -1,4 +1,4 @@
-import type { PlanCard } from '../plan/rate-card.ts';
+import type { PlanCard } from '../plan/rating/rate-card.ts';
 
 /** The plan cards of an organization's markets. A plan has one card, however many counties use it. */
 export class SharedCards {

@@ -1,4 +1,4 @@
-import { type Crosswalk, toCrosswalk } from '../plan/crosswalk.ts';
+import { type Crosswalk, toCrosswalk } from '../plan/renewal/crosswalk.ts';
 import { type MarketName, readDeclaration } from '../store/markets.ts';
 import type { Entry, Source } from './entry.ts';
 

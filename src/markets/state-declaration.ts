@@ -1,4 +1,9 @@
-import { type BenchmarkPlans, checkAgainst, listStatewidePlans, type ToMarket } from '../plan/declaration.ts';
+import {
+  type BenchmarkPlans,
+  checkAgainst,
+  listStatewidePlans,
+  type ToMarket,
+} from '../plan/rating/declaration.ts';
 import { type MarketName, readDeclaration } from '../store/markets.ts';
 import type { Change } from './change.ts';
 import type { Entry, Source } from './entry.ts';

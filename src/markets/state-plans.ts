@@ -1,7 +1,7 @@
 import { findStatePlans } from '../es/lists/state-plans.ts';
 import { Failure } from '../lib/failure.ts';
 import { variantLabels } from '../plan/id.ts';
-import { type PlanCard, toPlanCard } from '../plan/rate-card.ts';
+import { type PlanCard, toPlanCard } from '../plan/rating/rate-card.ts';
 import type { StateChoice } from '../quoting/markets.ts';
 import { readUnindexed } from '../store/markets.ts';
 import type { Change } from './change.ts';

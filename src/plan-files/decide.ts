@@ -1,8 +1,8 @@
 import { canonical } from '../json/canonical.ts';
-import { describeRevisions, findChanges, removed } from '../plan/describe.ts';
-import { mergePlans } from '../plan/merge.ts';
-import type { MergeRules } from '../plan/stated-rates.ts';
-import { areSameRates } from '../plan/stated-rates.ts';
+import { describeRevisions, findChanges, removed } from '../plan/document/describe.ts';
+import { mergePlans } from '../plan/document/merge.ts';
+import type { MergeRules } from '../plan/document/stated-rates.ts';
+import { areSameRates } from '../plan/document/stated-rates.ts';
 import type { Plan } from '../plan/types.ts';
 import { type Base, findBase } from './base.ts';
 import { type Decision, type Note, type Rules, type StoredPlans, toLabel } from './decision.ts';

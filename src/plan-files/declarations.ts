@@ -1,7 +1,7 @@
 /** What an import declares about markets: the bodies of `PATCH /v1/markets/{state}/{planYear}`. */
 import { groupBy } from '../lib/group-by.ts';
+import { listSoldCounties } from '../plan/document/stated-rates.ts';
 import { countsTowardBenchmark, findKind } from '../plan/kind.ts';
-import { listSoldCounties } from '../plan/stated-rates.ts';
 import type { Plan } from '../plan/types.ts';
 import type { components } from '../routes/generated/types.ts';
 import type { MarketFact, Renewal } from './layout.ts';

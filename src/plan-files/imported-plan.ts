@@ -1,5 +1,5 @@
 /** Tells the edits of a stored plan from what CMS files have stated, by the plan's history. */
-import { mergePlans } from '../plan/merge.ts';
+import { mergePlans } from '../plan/document/merge.ts';
 import type { Plan } from '../plan/types.ts';
 import { isCmsImport, type NewestPlan, type RevisionSummary, type Revisions } from './revisions.ts';
 

@@ -1,6 +1,6 @@
 import { equal, type Json } from '../json/value.ts';
+import { areSameRates } from '../plan/document/stated-rates.ts';
 import { parseObjectId, splitVariant } from '../plan/id.ts';
-import { areSameRates } from '../plan/stated-rates.ts';
 import type { Premium } from '../plan/types.ts';
 import type { Decision } from './decision.ts';
 import type { Finding } from './layout.ts';

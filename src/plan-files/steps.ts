@@ -1,6 +1,7 @@
 /** Turns files into the steps of an import, which the command and the browser then print, write or send. */
+
+import { listSoldCounties } from '../plan/document/stated-rates.ts';
 import { countsTowardBenchmark, findKind } from '../plan/kind.ts';
-import { listSoldCounties } from '../plan/stated-rates.ts';
 import { Corrections } from './corrections.ts';
 import { decide, decideNew } from './decide.ts';
 import { type Decision, isWritten, type Rules, type StoredPlans } from './decision.ts';

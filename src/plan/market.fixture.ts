@@ -1,6 +1,6 @@
 import { countsTowardBenchmark } from './kind.ts';
-import { quote } from './quote.ts';
-import { toPlanCard, toRateCard } from './rate-card.ts';
+import { quote } from './quote/quote.ts';
+import { toPlanCard, toRateCard } from './rating/rate-card.ts';
 
 export const county = '48201';
 

@@ -12,7 +12,7 @@
  * All but the manifest are in `data/` and named by their content.
  */
 import type { ZipCodeTable } from '../places/zip-codes.ts';
-import type { BenchmarkPlans } from '../plan/declaration.ts';
+import type { BenchmarkPlans } from '../plan/rating/declaration.ts';
 import type { DrugLists, DrugNames, MarketDeclaration, Premium } from '../plan/types.ts';
 import type { PackedPlans } from './packed-plans.ts';
 import type { PackedTerms, PriceSteps } from './packed-terms.ts';

@@ -1,13 +1,13 @@
 /** The markets of a published folder. It loads only the files that a request needs, and keeps them. */
 import { type County, stateOfCounty } from '../places/counties.ts';
 import { ZipCodes } from '../places/zip-codes.ts';
-import { toCrosswalk, toPlanId } from '../plan/crosswalk.ts';
-import { checkAgainst } from '../plan/declaration.ts';
 import { toCatalog } from '../plan/drugs/catalog.ts';
 import type { DrugData } from '../plan/drugs/household-drugs.ts';
 import { type ListsByPlan, openLists, parsePlanId } from '../plan/drugs/lists.ts';
-import { toRates } from '../plan/premium.ts';
-import { type RateCard, toPlanCard, toRateCard } from '../plan/rate-card.ts';
+import { checkAgainst } from '../plan/rating/declaration.ts';
+import { toRates } from '../plan/rating/premium.ts';
+import { type RateCard, toPlanCard, toRateCard } from '../plan/rating/rate-card.ts';
+import { toCrosswalk, toPlanId } from '../plan/renewal/crosswalk.ts';
 import type { DrugNames, Plan, Premium } from '../plan/types.ts';
 import type { Markets, StateChoice } from '../quoting/markets.ts';
 import type { Folder } from './folder.ts';

@@ -1,7 +1,7 @@
 /** What quotes read of plans. A shopper downloads it before the first results, so it is packed to compress well. */
 import { fromCents, toCents } from '../plan/money.ts';
-import { ageBands, listBandRates } from '../plan/premium.ts';
-import type { BenefitTerms } from '../plan/rate-card.ts';
+import { ageBands, listBandRates } from '../plan/rating/premium.ts';
+import type { BenefitTerms } from '../plan/rating/rate-card.ts';
 import type { Benefit, Plan, Premium } from '../plan/types.ts';
 import { pick } from './packed-plans.ts';
 

@@ -1,6 +1,6 @@
 import { Failure } from '../lib/failure.ts';
 import type { County } from '../places/counties.ts';
-import type { Market } from '../plan/market.ts';
+import type { Market } from '../plan/rating/market.ts';
 import { type Markets, readMarket } from './markets.ts';
 
 /** People times plan variants, over all counties. */

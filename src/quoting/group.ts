@@ -1,7 +1,7 @@
 /** The answer to `POST /v1/group-quotes`. */
 import { locate } from '../places/locate.ts';
-import { findGroupFaults } from '../plan/group-faults.ts';
-import { quoteSmallGroup } from '../plan/small-group.ts';
+import { findGroupFaults } from '../plan/group/group-faults.ts';
+import { quoteSmallGroup } from '../plan/group/small-group.ts';
 import type { GroupQuote, GroupQuoteRequest } from '../plan/types.ts';
 import { GroupMarkets } from './group-markets.ts';
 import { quoteIchra } from './ichra.ts';

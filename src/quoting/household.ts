@@ -2,10 +2,10 @@
 import { locate } from '../places/locate.ts';
 import { noDrugData } from '../plan/drugs/household-drugs.ts';
 import { parseObjectId } from '../plan/id.ts';
-import { law } from '../plan/law.ts';
-import { isOfKind, quote } from '../plan/quote.ts';
-import { findQuoteFaults } from '../plan/quote-faults.ts';
-import { listPreviousPlans, renew } from '../plan/renewal.ts';
+import { isOfKind, quote } from '../plan/quote/quote.ts';
+import { findQuoteFaults } from '../plan/quote/quote-faults.ts';
+import { listPreviousPlans, renew } from '../plan/renewal/renewal.ts';
+import { law } from '../plan/subsidy/law.ts';
 import type { Quote, QuoteRequest, Renewal } from '../plan/types.ts';
 import { type Markets, readMarket } from './markets.ts';
 import { refuse, requirePlace } from './refusals.ts';

@@ -2,11 +2,11 @@
 import { Failure } from '../lib/failure.ts';
 import type { County } from '../places/counties.ts';
 import type { Atlas } from '../places/locate.ts';
-import type { Crosswalk } from '../plan/crosswalk.ts';
-import type { ToMarket } from '../plan/declaration.ts';
 import type { DrugData } from '../plan/drugs/household-drugs.ts';
-import type { Market } from '../plan/market.ts';
-import type { PlanCard, RateCard } from '../plan/rate-card.ts';
+import type { ToMarket } from '../plan/rating/declaration.ts';
+import type { Market } from '../plan/rating/market.ts';
+import type { PlanCard, RateCard } from '../plan/rating/rate-card.ts';
+import type { Crosswalk } from '../plan/renewal/crosswalk.ts';
 
 /** One organization's plans and declarations. Every method may throw `Failure`. */
 export interface Markets extends Atlas {

@@ -2,10 +2,10 @@
 import { Failure } from '../lib/failure.ts';
 import { counties, fipsOfState } from '../places/counties.ts';
 import { toMetal } from '../plan/kind.ts';
-import { findPositions } from '../plan/position.ts';
-import type { StateMarket } from '../plan/state-market.ts';
+import { findPositions } from '../plan/position/position.ts';
+import type { StateMarket } from '../plan/position/state-market.ts';
+import { isChanged } from '../plan/position/what-if.ts';
 import type { MarketPositions } from '../plan/types.ts';
-import { isChanged } from '../plan/what-if.ts';
 import type { operations } from '../routes/generated/types.ts';
 import type { Markets } from './markets.ts';
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, setDefaultTimeout, test } from 'bun:test';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
-import { makePlan } from '../../src/plan/make.ts';
+import { makePlan } from '../../src/plan/document/make.ts';
 import { writeMarket } from '../../src/plan-files/cms/market.fixture.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { makeMarketFiles } from '../fixtures/market-files.ts';

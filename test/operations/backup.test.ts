@@ -5,7 +5,7 @@ import { $ } from 'bun';
 import { tree } from '../../src/es/generated/tree.ts';
 import { readManifest } from '../../src/maintenance/backup/folder.ts';
 import { Names } from '../../src/names.ts';
-import { listIds } from '../../src/plan/tree.ts';
+import { listIds } from '../../src/plan/document/tree.ts';
 import { commit } from '../../src/store/commit.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { runCommand } from '../support/command.ts';

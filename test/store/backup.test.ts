@@ -15,8 +15,8 @@ import { readManifest, readRecords, verifyFiles } from '../../src/maintenance/ba
 import { writeToStore } from '../../src/maintenance/backup/restore.ts';
 import { findUnknown } from '../../src/maintenance/backup/unknown-records.ts';
 import { Names } from '../../src/names.ts';
+import { listNodes } from '../../src/plan/document/tree.ts';
 import { names as drugNames, makeLists } from '../../src/plan/drugs/drugs.fixture.ts';
-import { listNodes } from '../../src/plan/tree.ts';
 import { beginRestore, finishRestore } from '../../src/store/backup.ts';
 import { closeStore, openStore, type Store, untilReady } from '../../src/store/connection.ts';
 import { listDeadLetters } from '../../src/store/dead-letters.ts';

@@ -8,7 +8,7 @@ import { nodeCountVariable, openInstance } from '../../local/instance.ts';
 import { InstanceInUseError } from '../../local/start.ts';
 import { stopInstance } from '../../local/stop.ts';
 import { fetchToken } from '../../local/token.ts';
-import { toMoney } from '../../src/plan/cost-sharing.ts';
+import { toMoney } from '../../src/plan/care/cost-sharing.ts';
 import seedQueries from '../fixtures/seed-queries.json' with { type: 'json' };
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { type Example, readExamples, runExamples, toPattern } from './examples.ts';

@@ -1,5 +1,5 @@
 // Generated from the contract by openapi-elysia. Change the contract instead.
-import type { TreeNode } from '../../plan/tree.ts';
+import type { TreeNode } from '../../plan/document/tree.ts';
 
 /** The root relation. Each node has the names of its id, its indexed fields and its children. */
 export const tree: TreeNode = {

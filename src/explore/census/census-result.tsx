@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { toDollars } from '../../plan/cost-sharing.ts';
+import { toDollars } from '../../plan/care/cost-sharing.ts';
 import type { GroupQuoteItem } from '../../plan/types.ts';
 import {
   describeCensus,

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { type Price, toDollars, toPrice } from '../../plan/cost-sharing.ts';
-import { toServiceName } from '../../plan/service-words.ts';
+import { type Price, toDollars, toPrice } from '../../plan/care/cost-sharing.ts';
+import { toServiceName } from '../../plan/care/service-words.ts';
 import type { GroupQuoteItem } from '../../plan/types.ts';
 import type { CensusEmployee } from '../../plan-files/census/read-census.ts';
 import {

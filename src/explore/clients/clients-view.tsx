@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
-import { toWords } from '../../plan/benefits.ts';
-import { toMoney } from '../../plan/cost-sharing.ts';
+import { toWords } from '../../plan/care/benefits.ts';
+import { toMoney } from '../../plan/care/cost-sharing.ts';
 import { DownloadButton } from '../files/download.tsx';
 import { hasPlace, readShopper } from '../finder/shopper.ts';
 import { navigate, toQuery } from '../location.ts';

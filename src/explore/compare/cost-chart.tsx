@@ -1,7 +1,7 @@
-import { careAmounts, listYearlyCosts } from '../../plan/care-growth.ts';
-import { toDollars } from '../../plan/cost-sharing.ts';
+import { careAmounts, listYearlyCosts } from '../../plan/care/care-growth.ts';
+import { toDollars } from '../../plan/care/cost-sharing.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
-import { toPlanCard } from '../../plan/rate-card.ts';
+import { toPlanCard } from '../../plan/rating/rate-card.ts';
 import { t } from '../language/language.ts';
 import type { Compared } from './rows.ts';
 

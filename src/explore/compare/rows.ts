@@ -1,5 +1,11 @@
-import { byImportance, findOutside, isImportant, listServices, type Service } from '../../plan/benefits.ts';
-import { toMoney } from '../../plan/cost-sharing.ts';
+import {
+  byImportance,
+  findOutside,
+  isImportant,
+  listServices,
+  type Service,
+} from '../../plan/care/benefits.ts';
+import { toMoney } from '../../plan/care/cost-sharing.ts';
 import { nameIssuer } from '../../plan/id.ts';
 import { findKind } from '../../plan/kind.ts';
 import type { Plan, Quote, QuotedDrug } from '../../plan/types.ts';

@@ -1,5 +1,5 @@
 /** Says how a plan covers a drug. Cards, comparisons, proposals and workbooks use the same words. */
-import { toDollars } from '../../plan/cost-sharing.ts';
+import { toDollars } from '../../plan/care/cost-sharing.ts';
 import { listNewRestrictions } from '../../plan/drugs/changes.ts';
 import { listRestrictions, nameDrug } from '../../plan/drugs/notes.ts';
 import type { QuotedDrug, QuoteItem, Renewal } from '../../plan/types.ts';

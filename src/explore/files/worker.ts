@@ -4,7 +4,7 @@
  */
 import { toReason } from '../../lib/error-reason.ts';
 import { ExplainedError } from '../../lib/explained-error.ts';
-import { type ChangeLine, describeChanges } from '../../plan/describe.ts';
+import { type ChangeLine, describeChanges } from '../../plan/document/describe.ts';
 import { type Book, readBook } from '../../plan-files/book/read-book.ts';
 import type { Corrections } from '../../plan-files/census/open-census.ts';
 import { type Census, readCensus } from '../../plan-files/census/read-census.ts';

@@ -1,5 +1,5 @@
 /** The notes of a quote that a household has to act on. */
-import { medicareAge, pediatricAgeLimit } from '../../plan/programs.ts';
+import { medicareAge, pediatricAgeLimit } from '../../plan/subsidy/programs.ts';
 import type { Program, Quote } from '../../plan/types.ts';
 import { findApplication } from '../enroll/exchanges.ts';
 import { say, type Text, t, toList } from '../language/language.ts';

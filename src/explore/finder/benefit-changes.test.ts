@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { writeLine } from '../../plan/describe.ts';
+import { writeLine } from '../../plan/document/describe.ts';
 import { makePlan } from '../../plan/market.fixture.ts';
 import { listBenefitChanges } from './benefit-changes.ts';
 

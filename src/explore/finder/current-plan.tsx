@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { toWords } from '../../plan/benefits.ts';
+import { toWords } from '../../plan/care/benefits.ts';
 import type { Quote } from '../../plan/types.ts';
 import { useLoaded } from '../api.ts';
 import { t } from '../language/language.ts';

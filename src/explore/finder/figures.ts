@@ -1,4 +1,4 @@
-import { toDollars } from '../../plan/cost-sharing.ts';
+import { toDollars } from '../../plan/care/cost-sharing.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
 import type { Plan, Quote, QuoteItem, Renewal } from '../../plan/types.ts';
 import type { TermName } from '../glossary.tsx';

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { careYears, findDefaultPrice } from '../../plan/care-years.ts';
+import { careYears, findDefaultPrice } from '../../plan/care/care-years.ts';
 import type { Care, Quote } from '../../plan/types.ts';
 import { MyDrugs } from '../drugs/my-drugs.tsx';
 import { say, t, toServiceName } from '../language/language.ts';

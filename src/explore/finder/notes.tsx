@@ -1,8 +1,8 @@
-import { toMoney } from '../../plan/cost-sharing.ts';
+import { toMoney } from '../../plan/care/cost-sharing.ts';
 import { rxTermsCredit } from '../../plan/drugs/catalog.ts';
 import { isDrugNote } from '../../plan/drugs/notes.ts';
 import { isYes } from '../../plan/kind.ts';
-import type { AssumptionCode } from '../../plan/note-codes.ts';
+import type { AssumptionCode } from '../../plan/quote/note-codes.ts';
 import type { Note, Plan, Quote } from '../../plan/types.ts';
 import { placesCredit } from '../data-source.tsx';
 import { say, t } from '../language/language.ts';

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { Price } from '../../plan/cost-sharing.ts';
+import type { Price } from '../../plan/care/cost-sharing.ts';
 import { isDrugNote } from '../../plan/drugs/notes.ts';
 import type { Quote, QuoteItem } from '../../plan/types.ts';
 import { CompareBox, CompareLink } from '../compare/compared.tsx';

@@ -1,4 +1,4 @@
-import { toDollars } from '../../plan/cost-sharing.ts';
+import { toDollars } from '../../plan/care/cost-sharing.ts';
 import type { Quote, QuoteItem } from '../../plan/types.ts';
 import { GlossaryButton } from '../glossary.tsx';
 import { t } from '../language/language.ts';

@@ -1,8 +1,8 @@
 /** Turns the state of the page into requests for quotes. */
 import { parseObjectId, splitVariant, toObjectId, variantLabels } from '../../plan/id.ts';
-import { pediatricAgeLimit } from '../../plan/programs.ts';
+import { toYearEarlier } from '../../plan/renewal/year-earlier.ts';
+import { pediatricAgeLimit } from '../../plan/subsidy/programs.ts';
 import type { Plan, Quote, QuoteItem, QuotePerson, QuoteRequest, Renewal } from '../../plan/types.ts';
-import { toYearEarlier } from '../../plan/year-earlier.ts';
 import { client, listPlans, take } from '../api.ts';
 import { t } from '../language/language.ts';
 import { isSearch } from '../search/search.ts';

@@ -1,5 +1,5 @@
-import { toDollars } from '../../plan/cost-sharing.ts';
-import type { ChangeLine } from '../../plan/describe.ts';
+import { toDollars } from '../../plan/care/cost-sharing.ts';
+import type { ChangeLine } from '../../plan/document/describe.ts';
 import { isDrugNote } from '../../plan/drugs/notes.ts';
 import { findKind } from '../../plan/kind.ts';
 import { fromCents, toCents } from '../../plan/money.ts';

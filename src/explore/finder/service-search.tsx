@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { findNamedServices } from '../../plan/service-words.ts';
+import { findNamedServices } from '../../plan/care/service-words.ts';
 import { say, t, toServiceName } from '../language/language.ts';
 
 /** The most services that a quote shows. */

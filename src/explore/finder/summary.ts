@@ -1,6 +1,6 @@
 /** Says who a quote is for. Nothing that affects a price may be missing here. */
-import { careYears } from '../../plan/care-years.ts';
-import { toMoney } from '../../plan/cost-sharing.ts';
+import { careYears } from '../../plan/care/care-years.ts';
+import { toMoney } from '../../plan/care/cost-sharing.ts';
 import type { Quote } from '../../plan/types.ts';
 import { type Text, t } from '../language/language.ts';
 import { readKind } from './quotes.ts';

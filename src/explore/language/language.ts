@@ -1,6 +1,6 @@
 /** The shopper's views are in English and Spanish. Only those who read Spanish load its script. */
-import { toPrice } from '../../plan/cost-sharing.ts';
-import { toServiceName as findServiceName, namedServices } from '../../plan/service-words.ts';
+import { toPrice } from '../../plan/care/cost-sharing.ts';
+import { toServiceName as findServiceName, namedServices } from '../../plan/care/service-words.ts';
 import { writeLimit } from '../../plan-files/sheets/cells.ts';
 import type { Words } from './spanish.ts';
 import type { texts } from './spanish-texts.ts';

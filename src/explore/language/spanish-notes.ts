@@ -1,7 +1,7 @@
 /** What the rules say in English, said in Spanish from its codes and values. */
-import { toMoney } from '../../plan/cost-sharing.ts';
+import { toMoney } from '../../plan/care/cost-sharing.ts';
 import { type Variant, variantLabels } from '../../plan/id.ts';
-import type { AssumptionCode, PlanNoteCode, RenewalNoteCode, StepCode } from '../../plan/note-codes.ts';
+import type { AssumptionCode, PlanNoteCode, RenewalNoteCode, StepCode } from '../../plan/quote/note-codes.ts';
 import type { Note, Renewal, Subsidy } from '../../plan/types.ts';
 import { benefit } from './spanish-services.ts';
 import { texts } from './spanish-texts.ts';

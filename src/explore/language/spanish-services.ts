@@ -1,6 +1,6 @@
 /** Services and their prices in Spanish. */
-import { type Price, toMoney, toPrice } from '../../plan/cost-sharing.ts';
-import type { NamedService, NamedServiceCode } from '../../plan/service-words.ts';
+import { type Price, toMoney, toPrice } from '../../plan/care/cost-sharing.ts';
+import type { NamedService, NamedServiceCode } from '../../plan/care/service-words.ts';
 import type { Limit } from '../../plan-files/sheets/cells.ts';
 
 const named: Record<NamedServiceCode, readonly [name: string, everydayWords?: string]> = {

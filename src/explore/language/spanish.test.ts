@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
+import { findNamedServices } from '../../plan/care/service-words.ts';
 import { ask, makePlan } from '../../plan/market.fixture.ts';
-import { findNamedServices } from '../../plan/service-words.ts';
 import { spanish } from './spanish.ts';
 import { texts } from './spanish-texts.ts';
 

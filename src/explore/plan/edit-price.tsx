@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
-import { listServices, type Service } from '../../plan/benefits.ts';
-import { type Price, parsePrice, toPrice } from '../../plan/cost-sharing.ts';
-import { findCopayAfter } from '../../plan/merge.ts';
+import { listServices, type Service } from '../../plan/care/benefits.ts';
+import { type Price, parsePrice, toPrice } from '../../plan/care/cost-sharing.ts';
+import { findCopayAfter } from '../../plan/document/merge.ts';
 import type { Benefit, Plan } from '../../plan/types.ts';
 import { client, take, toReason } from '../api.ts';
 

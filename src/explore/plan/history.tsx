@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { describeRevisions } from '../../plan/describe.ts';
+import { describeRevisions } from '../../plan/document/describe.ts';
 import type { Plan } from '../../plan/types.ts';
 import { client, take, toReason, useLoaded } from '../api.ts';
 import { Changed, Loaded, toTime } from '../parts.tsx';

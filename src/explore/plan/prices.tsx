@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { findOutside, isImportant, listServices, type Service } from '../../plan/benefits.ts';
+import { findOutside, isImportant, listServices, type Service } from '../../plan/care/benefits.ts';
 import type { Plan } from '../../plan/types.ts';
 import { GlossaryButton, Term, toPriceTerm } from '../glossary.tsx';
 import { say, t } from '../language/language.ts';

@@ -1,4 +1,4 @@
-import { toMoney } from '../../plan/cost-sharing.ts';
+import { toMoney } from '../../plan/care/cost-sharing.ts';
 import type { QuoteItem } from '../../plan/types.ts';
 import type { Limit } from '../../plan-files/sheets/cells.ts';
 import { say, t } from '../language/language.ts';

@@ -1,5 +1,5 @@
 import { groupBy } from '../../lib/group-by.ts';
-import { toDollars } from '../../plan/cost-sharing.ts';
+import { toDollars } from '../../plan/care/cost-sharing.ts';
 import type { MarketPositions } from '../../plan/types.ts';
 import { toCount, toPremium } from '../parts.tsx';
 import { nameArea, nameOf, type Row } from './rows.ts';

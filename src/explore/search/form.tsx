@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
-import { byImportance } from '../../plan/benefits.ts';
-import { findNamedServices } from '../../plan/service-words.ts';
+import { byImportance } from '../../plan/care/benefits.ts';
+import { findNamedServices } from '../../plan/care/service-words.ts';
 import { client, take, toReason, useLoaded } from '../api.ts';
 import { navigate, type Query, toHref } from '../location.ts';
 import { readWords } from './search.ts';

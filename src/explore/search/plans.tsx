@@ -1,5 +1,5 @@
-import { findServices, listServices, type Service } from '../../plan/benefits.ts';
-import { toDollars, toPrice } from '../../plan/cost-sharing.ts';
+import { findServices, listServices, type Service } from '../../plan/care/benefits.ts';
+import { toDollars, toPrice } from '../../plan/care/cost-sharing.ts';
 import { findKind } from '../../plan/kind.ts';
 import type { Plan } from '../../plan/types.ts';
 import type { PlanSummary } from '../api.ts';

@@ -1,5 +1,5 @@
 /** The search of all plans as a workbook: the same filters, order and columns, and all pages. */
-import { toPrice } from '../../plan/cost-sharing.ts';
+import { toPrice } from '../../plan/care/cost-sharing.ts';
 import { findKind } from '../../plan/kind.ts';
 import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../../plan-files/sheets/sheet.ts';
 import { listPlans, type PlanSummary } from '../api.ts';

@@ -11,9 +11,9 @@ import {
 } from '../../es/lists/plans.ts';
 import { TooManyPlans } from '../../markets/find-plans.ts';
 import { type Cost, type Costs, costs, priceCounty } from '../../markets/price-county.ts';
-import type { Person } from '../../plan/household.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
-import type { Place } from '../../plan/premium.ts';
+import type { Person } from '../../plan/rating/household.ts';
+import type { Place } from '../../plan/rating/premium.ts';
 import type { Client, Context } from '../context.ts';
 import { findPlansByCost } from './by-cost.ts';
 

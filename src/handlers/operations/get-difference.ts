@@ -1,4 +1,4 @@
-import { findDifference } from '../../plan/difference.ts';
+import { findDifference } from '../../plan/document/difference.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import { readPlan } from '../../store/reads.ts';

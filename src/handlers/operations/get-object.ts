@@ -1,6 +1,6 @@
 import { tree } from '../../es/generated/tree.ts';
 import { canonical } from '../../json/canonical.ts';
-import { listNodes } from '../../plan/tree.ts';
+import { listNodes } from '../../plan/document/tree.ts';
 import { Json, problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import { checkChangeToken, readOwner } from '../../store/reads.ts';

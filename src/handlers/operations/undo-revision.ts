@@ -1,6 +1,6 @@
 import type { Json, JsonObject } from '../../json/value.ts';
-import { maxChanges } from '../../plan/difference.ts';
-import { type Conflict, mergePlans } from '../../plan/merge.ts';
+import { maxChanges } from '../../plan/document/difference.ts';
+import { type Conflict, mergePlans } from '../../plan/document/merge.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import type { StoredPlan } from '../../store/stored-plan.ts';

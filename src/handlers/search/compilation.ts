@@ -1,5 +1,5 @@
 import type { Query } from '../../es/client.ts';
-import { escapeStep } from '../../plan/tree.ts';
+import { escapeStep } from '../../plan/document/tree.ts';
 import type { components } from '../../routes/generated/types.ts';
 import type { Fault } from '../../routes/generated/validators.js';
 import type { Caller } from '../../store/commit.ts';

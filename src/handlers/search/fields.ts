@@ -1,6 +1,6 @@
 import { joinField, properties, relations } from '../../es/generated/mapping.ts';
 import { tree } from '../../es/generated/tree.ts';
-import type { TreeNode } from '../../plan/tree.ts';
+import type { TreeNode } from '../../plan/document/tree.ts';
 
 /** How the values of a field are compared. */
 export type FieldType = 'keyword' | 'text' | 'double' | 'integer' | 'long' | 'date' | 'boolean';

@@ -3,7 +3,7 @@ import { tree } from '../../es/generated/tree.ts';
 import { getDocument, type HistoryDocument, type Newest, readNewest } from '../../es/history-index.ts';
 import { delay } from '../../lib/delay.ts';
 import { inGroups } from '../../lib/groups.ts';
-import { listIds } from '../../plan/tree.ts';
+import { listIds } from '../../plan/document/tree.ts';
 import { commit } from '../../store/commit.ts';
 import type { Store } from '../../store/connection.ts';
 import { readHead } from '../../store/feed/exports.ts';

@@ -11,7 +11,7 @@ import { toReason } from '../../lib/error-reason.ts';
 import { failpoint } from '../../lib/failpoint.ts';
 import { Failure } from '../../lib/failure.ts';
 import { backoffMs } from '../../lib/retry.ts';
-import { listIds } from '../../plan/tree.ts';
+import { listIds } from '../../plan/document/tree.ts';
 import {
   beginRestore,
   type ChangeRecord,

@@ -1,5 +1,5 @@
 /** Finds the rows of a client list that belong together. */
-import { adultAge, independentAge } from '../../plan/household.ts';
+import { adultAge, independentAge } from '../../plan/rating/household.ts';
 import type { CensusRow } from '../census/census-row.ts';
 import { toPlain } from '../census/corrections.ts';
 import { type Family, findFamilies } from '../census/families.ts';

@@ -1,5 +1,5 @@
 /** A book's renewals in words, and as the sheets of a workbook. */
-import { toMoney } from '../../plan/cost-sharing.ts';
+import { toMoney } from '../../plan/care/cost-sharing.ts';
 import { splitVariant, variantLabels } from '../../plan/id.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
 import { describeLeftOut, listReadings } from '../census/review.ts';

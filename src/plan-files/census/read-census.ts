@@ -1,6 +1,6 @@
 /** Reads an employer's census from a CSV file or a workbook, and puts dependents with their employees. */
-import { maxEmployees } from '../../plan/group-faults.ts';
-import { independentAge } from '../../plan/household.ts';
+import { maxEmployees } from '../../plan/group/group-faults.ts';
+import { independentAge } from '../../plan/rating/household.ts';
 import type { GroupEmployee, GroupQuoteRequest } from '../../plan/types.ts';
 import type { NamedFile } from '../sheets/decode.ts';
 import type { CensusRow, Member } from './census-row.ts';

@@ -1,6 +1,6 @@
 /** A group quote with the names of its census, as the sheets of a workbook. */
 import { groupBy } from '../../lib/group-by.ts';
-import { toMoney } from '../../plan/cost-sharing.ts';
+import { toMoney } from '../../plan/care/cost-sharing.ts';
 import { parseObjectId } from '../../plan/id.ts';
 import type { GroupQuote, GroupQuoteItem } from '../../plan/types.ts';
 import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../sheets/sheet.ts';

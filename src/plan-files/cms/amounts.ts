@@ -1,5 +1,5 @@
 /** Reads the deductibles and out-of-pocket maximums in a row of the Plan Attributes file. */
-import { type Amounts, type PerPersonAmounts, present } from '../../plan/make.ts';
+import { type Amounts, type PerPersonAmounts, present } from '../../plan/document/make.ts';
 import { readAmount, readYesNo, saysNothing } from '../sheets/cells.ts';
 import type { Row } from '../sheets/row.ts';
 

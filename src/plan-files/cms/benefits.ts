@@ -1,7 +1,7 @@
 /** Reads rows of the Benefits and Cost Sharing file. */
-import type { Price } from '../../plan/cost-sharing.ts';
-import { type BenefitDraft, present } from '../../plan/make.ts';
-import { assignCodes, toServiceCode } from '../../plan/service-codes.ts';
+import type { Price } from '../../plan/care/cost-sharing.ts';
+import { assignCodes, toServiceCode } from '../../plan/care/service-codes.ts';
+import { type BenefitDraft, present } from '../../plan/document/make.ts';
 import type { Finding } from '../layout.ts';
 import { type Limit, readCovered, readLimit, readText, readYesNo, saysNothing } from '../sheets/cells.ts';
 import { nameTable, type Parse, type Row, type TableRow, type UnreadableCell } from '../sheets/row.ts';

@@ -1,7 +1,8 @@
 /** Reads a row of the Plan Attributes file. */
+
+import { type PlanDraft, present } from '../../plan/document/make.ts';
 import { splitVariant } from '../../plan/id.ts';
 import { countsTowardBenchmark, findKind, toMetal } from '../../plan/kind.ts';
-import { type PlanDraft, present } from '../../plan/make.ts';
 import type { Plan } from '../../plan/types.ts';
 import type { ListedPlan } from '../layout.ts';
 import {

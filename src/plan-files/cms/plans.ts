@@ -2,8 +2,8 @@
 
 import { equal, type JsonObject } from '../../json/value.ts';
 import { groupBy } from '../../lib/group-by.ts';
+import { type BenefitDraft, makePlan, present } from '../../plan/document/make.ts';
 import { findInsurerId, toObjectId } from '../../plan/id.ts';
-import { type BenefitDraft, makePlan, present } from '../../plan/make.ts';
 import type { Item, ListedPlan, Listing, ReadOptions } from '../layout.ts';
 import { readYear } from '../sheets/cells.ts';
 import type { Place, UnreadableCell } from '../sheets/row.ts';

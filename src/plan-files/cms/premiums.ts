@@ -1,5 +1,5 @@
 /** Joins rates, service areas and rating areas into premiums, and accounts for what does not fit together. */
-import { present } from '../../plan/make.ts';
+import { present } from '../../plan/document/make.ts';
 import type { Premium } from '../../plan/types.ts';
 import type { PremiumFiles } from './choose-files.ts';
 import type { Gaps } from './gaps.ts';

@@ -1,8 +1,8 @@
 /** Turns the rates of a plan in one rating area and period into the prices of a stored premium. */
 import { equal } from '../../json/value.ts';
-import { adultAge, familyTiers } from '../../plan/household.ts';
-import { collect, present } from '../../plan/make.ts';
-import { ageBands } from '../../plan/premium.ts';
+import { collect, present } from '../../plan/document/make.ts';
+import { adultAge, familyTiers } from '../../plan/rating/household.ts';
+import { ageBands } from '../../plan/rating/premium.ts';
 import type { Premium } from '../../plan/types.ts';
 import { absent, notSold, type RateGroup, unknown } from './rates.ts';
 

@@ -1,6 +1,6 @@
 /** Reads the Rate file. */
-import { type FamilyTier, familyTiers } from '../../plan/household.ts';
-import { ageBands } from '../../plan/premium.ts';
+import { type FamilyTier, familyTiers } from '../../plan/rating/household.ts';
+import { ageBands } from '../../plan/rating/premium.ts';
 import { readAmount, readDay, readRatingArea, readWhole, readYear } from '../sheets/cells.ts';
 import type { Notation } from '../sheets/notation.ts';
 import type { Row } from '../sheets/row.ts';

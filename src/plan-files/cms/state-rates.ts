@@ -1,5 +1,5 @@
-import { mergeRates, nameRates } from '../../plan/merge-rates.ts';
-import { areSameRates, toStatedRates } from '../../plan/stated-rates.ts';
+import { mergeRates, nameRates } from '../../plan/document/merge-rates.ts';
+import { areSameRates, toStatedRates } from '../../plan/document/stated-rates.ts';
 import type { Premium } from '../../plan/types.ts';
 import type { Place } from '../sheets/row.ts';
 import { type ChangeRates, toFaultCell } from '../stated-plan.ts';

@@ -1,5 +1,5 @@
 /** The one way to read a cell. It has a value, is blank, is a placeholder, or is named as unreadable. */
-import { type Price, readPrice } from '../../plan/cost-sharing.ts';
+import { type Price, readPrice } from '../../plan/care/cost-sharing.ts';
 import { saysNothing } from './cells.ts';
 import { american, exact, type Notation } from './notation.ts';
 

@@ -1,4 +1,4 @@
-import { careCosts } from '../../plan/make.ts';
+import { careCosts } from '../../plan/document/make.ts';
 import { findHeader, type Header, squash } from '../sheets/header.ts';
 import type { Table } from '../sheets/table.ts';
 

@@ -1,5 +1,5 @@
-import { type Price, writePrice } from '../../plan/cost-sharing.ts';
-import { present } from '../../plan/make.ts';
+import { type Price, writePrice } from '../../plan/care/cost-sharing.ts';
+import { present } from '../../plan/document/make.ts';
 import type { Plan } from '../../plan/types.ts';
 import { writeLimit, writeNumber } from '../sheets/cells.ts';
 import type { TableRow } from '../sheets/row.ts';

@@ -1,9 +1,9 @@
 /** The columns of a rate table, and a plan's rows in one. */
-import type { RateList } from '../../plan/age-rates.ts';
-import { familyTiers } from '../../plan/household.ts';
-import { present } from '../../plan/make.ts';
-import { ageBands, type Rate } from '../../plan/premium.ts';
-import { toStatedRates } from '../../plan/stated-rates.ts';
+import type { RateList } from '../../plan/document/age-rates.ts';
+import { present } from '../../plan/document/make.ts';
+import { toStatedRates } from '../../plan/document/stated-rates.ts';
+import { familyTiers } from '../../plan/rating/household.ts';
+import { ageBands, type Rate } from '../../plan/rating/premium.ts';
 import type { Plan } from '../../plan/types.ts';
 import { type Cells, toKeyCells } from './plan-rows.ts';
 

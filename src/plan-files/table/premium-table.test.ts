@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { familyTiers } from '../../plan/household.ts';
-import { ageBands } from '../../plan/premium.ts';
+import { familyTiers } from '../../plan/rating/household.ts';
+import { ageBands } from '../../plan/rating/premium.ts';
 import { checkPlan } from '../../routes/generated/validators.js';
 import { convertFiles, readStated } from '../convert.fixture.ts';
 import { describe } from '../sheets/unreadable.ts';

@@ -1,12 +1,12 @@
 /** Reads rate tables, which have a row for each rating area and period of a plan. */
 import { ExplainedError } from '../../lib/explained-error.ts';
 import { stateOfCounty } from '../../places/counties.ts';
-import type { RateList } from '../../plan/age-rates.ts';
-import { familyTiers } from '../../plan/household.ts';
-import { collect, present } from '../../plan/make.ts';
-import { mergeRates, type RatedPlan } from '../../plan/merge-rates.ts';
-import { ageBands, type Rate } from '../../plan/premium.ts';
-import { listCounties, type StatedRates } from '../../plan/stated-rates.ts';
+import type { RateList } from '../../plan/document/age-rates.ts';
+import { collect, present } from '../../plan/document/make.ts';
+import { mergeRates, type RatedPlan } from '../../plan/document/merge-rates.ts';
+import { listCounties, type StatedRates } from '../../plan/document/stated-rates.ts';
+import { familyTiers } from '../../plan/rating/household.ts';
+import { ageBands, type Rate } from '../../plan/rating/premium.ts';
 import type { Finding } from '../layout.ts';
 import {
   readAmount,

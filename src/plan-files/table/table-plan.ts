@@ -1,7 +1,14 @@
 import { equal, type JsonObject } from '../../json/value.ts';
-import { notCovered, type Price } from '../../plan/cost-sharing.ts';
-import { type Amounts, type BenefitDraft, careCosts, collect, makePlan, present } from '../../plan/make.ts';
-import { assignCodes } from '../../plan/service-codes.ts';
+import { notCovered, type Price } from '../../plan/care/cost-sharing.ts';
+import { assignCodes } from '../../plan/care/service-codes.ts';
+import {
+  type Amounts,
+  type BenefitDraft,
+  careCosts,
+  collect,
+  makePlan,
+  present,
+} from '../../plan/document/make.ts';
 import { toState } from '../../plan/states.ts';
 import type { Plan } from '../../plan/types.ts';
 import {

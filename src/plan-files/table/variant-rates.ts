@@ -1,7 +1,8 @@
 /** The variants of a plan have the same rates, so what a table says about variant 01 holds for all of them. */
+
+import type { RatedPlan } from '../../plan/document/merge-rates.ts';
+import { areSameRates } from '../../plan/document/stated-rates.ts';
 import { splitVariant, toObjectId, variantLabels } from '../../plan/id.ts';
-import type { RatedPlan } from '../../plan/merge-rates.ts';
-import { areSameRates } from '../../plan/stated-rates.ts';
 import type { Plan } from '../../plan/types.ts';
 import type { ReadOptions } from '../layout.ts';
 import type { ChangeRates, StatedPlan } from '../stated-plan.ts';

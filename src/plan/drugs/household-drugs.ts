@@ -1,7 +1,8 @@
 /** A household's drugs in the plans of one market: whether each is covered, and as which service it is paid. */
-import { toPlanId } from '../crosswalk.ts';
+
 import { fromCents, toCents } from '../money.ts';
-import type { PlanCard } from '../rate-card.ts';
+import type { PlanCard } from '../rating/rate-card.ts';
+import { toPlanId } from '../renewal/crosswalk.ts';
 import type { QuotedDrug, QuotePerson } from '../types.ts';
 import { type Catalog, defaultFills, toCatalog } from './catalog.ts';
 import { type Coverage, findCoverage, isCovered } from './coverage.ts';

@@ -1,6 +1,6 @@
 /** What a year of care and drugs costs. Each person's drugs are paid after their other care. Amounts are in cents. */
-import { type CareCost, CareLedger, sumCareCost, type Use } from '../care-cost.ts';
-import type { PlanCard } from '../rate-card.ts';
+import { type CareCost, CareLedger, sumCareCost, type Use } from '../care/care-cost.ts';
+import type { PlanCard } from '../rating/rate-card.ts';
 import { type CoveredDrug, type DrugCost, findService } from './household-drugs.ts';
 
 export interface PricedYear {

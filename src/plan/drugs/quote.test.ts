@@ -1,9 +1,9 @@
 import { expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { toCrosswalk } from '../crosswalk.ts';
 import { ask, makeMarket, makePlan } from '../market.fixture.ts';
-import { findQuoteFaults } from '../quote-faults.ts';
-import { renew } from '../renewal.ts';
+import { findQuoteFaults } from '../quote/quote-faults.ts';
+import { toCrosswalk } from '../renewal/crosswalk.ts';
+import { renew } from '../renewal/renewal.ts';
 import {
   makeDrugData,
   retired,

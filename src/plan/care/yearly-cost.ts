@@ -1,0 +1,27 @@
+/** What a year in a plan costs, premiums included. Premiums and results are in cents. */
+
+import { toCents } from '../money.ts';
+import type { PlanCard } from '../rating/rate-card.ts';
+import { findHouseholdLimit } from './care-cost.ts';
+
+/** The yearly cost is 12 premiums plus the cost of care. */
+export const yearlyCost = (premium: number, careCost: number): number => 12 * premium + careCost;
+
+/** Stored amounts have no upper limit. One that is too large to count in cents is as good as unknown. */
+function addStoredAmount(premium: number, dollars: number | undefined): number | undefined {
+  const cost = dollars === undefined ? undefined : yearlyCost(premium, toCents(dollars));
+  return Number.isSafeInteger(cost) ? cost : undefined;
+}
+
+/** The cost of a year in which the household reaches its out-of-pocket maximum; undefined if the plan states none. */
+export const findWorstCase = (plan: PlanCard, premium: number, householdSize: number): number | undefined =>
+  addStoredAmount(premium, findHouseholdLimit(plan, householdSize, 'outOfPocketLimit'));
+
+/** The yearly costs that lists show. Undefined where the plan lacks the amount. */
+export function toListedCosts(plan: PlanCard, premium: number, householdSize: number) {
+  return {
+    yearWithoutCare: yearlyCost(premium, 0),
+    yearWithDiabetes: addStoredAmount(premium, plan.diabetesCost),
+    yearAtMost: findWorstCase(plan, premium, householdSize),
+  };
+}

@@ -1,0 +1,124 @@
+import { equal, isObject, type Json, type JsonObject, member, setMember } from '../../json/value.ts';
+import type { Plan } from '../types.ts';
+import { readKey } from './difference.ts';
+import { escapeStep } from './tree.ts';
+
+/** A value that both sides have changed. A member is absent if that side does not have the value. */
+export interface Conflict {
+  /** As in a difference: with the code, id or name of a list's item instead of its index. */
+  readonly path: string;
+  readonly base?: Json;
+  readonly mine?: Json;
+  readonly theirs?: Json;
+}
+
+/** These say together what a member pays: a copay of one side and a coinsurance of the other would be a third price. */
+const priceMembers = ['covered', 'copay', 'coinsurance', 'per', 'deductibleApplies', 'text'];
+
+/** Objects whose entries are independent of each other, so that an absent one is the same as an empty one. */
+const dictionaries = /^\/(?:attributes|documents|premiums\/[^/]+\/(?:zipCodes|familyPrices))$/;
+
+/**
+ * Applies the changes from `base` to `mine` to another successor of `base`. A value that both have changed stays as in
+ * `theirs`, and is returned as a conflict.
+ */
+export function mergePlans(
+  base: Plan,
+  mine: Plan,
+  theirs: Plan,
+): { readonly plan: Plan; readonly conflicts: readonly Conflict[] } {
+  const conflicts: Conflict[] = [];
+  const plans = [base, mine, theirs];
+  // A copay that follows the benefits on every side is calculated, not merged: two changed benefits are no conflict.
+  const isDerived = plans.every(hasHighestCopay);
+  const sides = plans.map((each) => (isDerived ? withCopay(each, 0) : each)) as unknown as Sides<JsonObject>;
+  // Each side is a plan, and so is what they have in common with its changes.
+  const plan = mergeObjects('', sides, conflicts) as unknown as Plan;
+  return { plan: isDerived ? withCopay(plan, findHighestCopay(plan)) : plan, conflicts };
+}
+
+/** The highest copay of a plan's benefits: so a list with a maximum copay has no plan that charges more. */
+export const findHighestCopay = ({ benefits = [] }: Pick<Plan, 'benefits'>): number =>
+  Math.max(0, ...benefits.map(({ copay = 0 }) => copay));
+
+const hasHighestCopay = (plan: Plan): boolean =>
+  plan.benefits !== undefined && plan.planCostShares.copay === findHighestCopay(plan);
+
+/** Returns a plan's own copay once it has other benefits: it follows them only if it was the highest before. */
+export const findCopayAfter = (before: Plan, after: Pick<Plan, 'benefits'>): number =>
+  hasHighestCopay(before) ? findHighestCopay(after) : before.planCostShares.copay;
+
+const withCopay = (plan: Plan, copay: number): Plan => ({
+  ...plan,
+  planCostShares: { ...plan.planCostShares, copay },
+});
+
+type Sides<Value> = readonly [base: Value, mine: Value, theirs: Value];
+
+function merge(path: string, sides: Sides<Json | undefined>, conflicts: Conflict[]): Json | undefined {
+  const [base, mine, theirs] = sides;
+  if (isSame(mine, base)) return theirs;
+  if (isSame(theirs, base) || isSame(mine, theirs)) return mine;
+  if (dictionaries.test(path)) {
+    const objects = sides.map((side) => side ?? {}) as unknown as Sides<JsonObject>;
+    const merged = mergeObjects(path, objects, conflicts);
+    return Object.keys(merged).length === 0 ? undefined : merged;
+  }
+  if (sides.every(isObject)) return mergeObjects(path, sides as unknown as Sides<JsonObject>, conflicts);
+  const lists = sides.map((side = []) => (Array.isArray(side) ? toItems(side) : undefined));
+  if (lists.every((list) => list !== undefined))
+    return mergeLists(path, lists as unknown as Sides<Items>, conflicts);
+  conflicts.push({
+    path,
+    ...(base !== undefined && { base }),
+    ...(mine !== undefined && { mine }),
+    ...(theirs !== undefined && { theirs }),
+  });
+  return theirs;
+}
+
+function mergeObjects(path: string, sides: Sides<JsonObject>, conflicts: Conflict[]): JsonObject {
+  const merged: JsonObject = {};
+  const add = (name: string, value: Json | undefined) =>
+    value !== undefined && setMember(merged, name, value);
+  const isPriced = path.startsWith('/benefits/');
+  const names = new Set(sides.toReversed().flatMap(Object.keys));
+  if (isPriced) {
+    const prices = sides.map((side) => pick(side, priceMembers)) as unknown as Sides<JsonObject>;
+    const [base, mine, theirs] = prices;
+    const isMine = !equal(mine, base);
+    if (isMine && !equal(theirs, base) && !equal(mine, theirs)) conflicts.push({ path, base, mine, theirs });
+    const price = isMine && equal(theirs, base) ? mine : theirs;
+    for (const name of priceMembers) {
+      names.delete(name);
+      add(name, member(price, name));
+    }
+  }
+  for (const name of names) {
+    const values = sides.map((side) => member(side, name)) as unknown as Sides<Json | undefined>;
+    add(name, merge(`${path}/${escapeStep(name)}`, values, conflicts));
+  }
+  return merged;
+}
+
+type Items = ReadonlyMap<string, Json>;
+
+/** Returns the items by what identifies them; undefined if that is not unique. */
+function toItems(list: readonly Json[]): Items | undefined {
+  const items = new Map(list.map((item) => [readKey(item, true), item]));
+  return items.size === list.length ? items : undefined;
+}
+
+function mergeLists(path: string, sides: Sides<Items>, conflicts: Conflict[]): Json[] {
+  const keys = new Set(sides.toReversed().flatMap((items) => [...items.keys()]));
+  return [...keys].flatMap((key) => {
+    const items = sides.map((side) => side.get(key)) as unknown as Sides<Json | undefined>;
+    return merge(`${path}/${escapeStep(key)}`, items, conflicts) ?? [];
+  });
+}
+
+const isSame = (a: Json | undefined, b: Json | undefined): boolean =>
+  a === undefined || b === undefined ? a === b : equal(a, b);
+
+const pick = (object: JsonObject, names: readonly string[]): JsonObject =>
+  Object.fromEntries(Object.entries(object).filter(([name]) => names.includes(name)));

@@ -1,0 +1,26 @@
+/** Whether an individual coverage HRA is affordable for an employee (26 CFR 1.36B-2(c)(5)). Amounts are in cents. */
+import type { YearLaw } from '../subsidy/law.ts';
+
+export interface IchraOffer {
+  /** The household's, for a year. */
+  readonly income: number;
+  /** The employer's, for a month. */
+  readonly allowance: number;
+  /** The full monthly premium of the lowest-cost silver plan on the exchange, for the employee alone, without tobacco. */
+  readonly lowestSilver: number;
+}
+
+export function checkIchra(
+  { affordability }: Pick<YearLaw, 'affordability'>,
+  { income, allowance, lowestSilver }: IchraOffer,
+) {
+  // Rounded down: a cent more would exceed the exact limit.
+  const limit = Math.floor((income * affordability) / (12 * 10_000));
+  const employeeShare = Math.max(0, lowestSilver - allowance);
+  return {
+    employeeShare,
+    limit,
+    isAffordable: employeeShare <= limit,
+    minimumAllowance: Math.max(0, lowestSilver - limit),
+  };
+}

@@ -1,0 +1,54 @@
+/** The codes of a quote's notes and steps. The plan finder has a Spanish sentence for each. */
+import type { Note } from '../types.ts';
+
+export type NoteOf<Code extends string> = Note & { readonly code: Code };
+
+export type AssumptionCode =
+  | 'fictional'
+  | 'main-county'
+  | 'other-county'
+  | 'no-small-group-plans'
+  | 'no-credit'
+  | 'no-income'
+  | 'credit-eligibility'
+  | 'near-income-limit'
+  | 'over-income-limit'
+  | 'no-cost-sharing-reductions'
+  | 'off-exchange'
+  | 'state-subsidy'
+  | 'other-program'
+  | 'program-ends'
+  | 'needs-no-coverage'
+  | 'not-credit-eligible'
+  | 'may-have-program'
+  | 'separate-policies'
+  | 'one-family'
+  | 'single-policies'
+  | 'catastrophic-exemption'
+  | 'first-quarter'
+  | 'care'
+  | 'drugs';
+
+export type PlanNoteCode = 'missing-variant' | 'unknown-ehb-share' | 'unknown-price';
+
+export type RenewalNoteCode =
+  | PlanNoteCode
+  | 'unknown-premium'
+  | 'unknown-credit'
+  | 'no-credit'
+  | 'off-exchange'
+  | 'other-variant'
+  | 'year-younger'
+  | 'same-coverage'
+  | 'same-eligibility'
+  | 'different-people'
+  | 'turns-26'
+  | 'turns-65';
+
+export type StepCode =
+  | 'poverty-line'
+  | 'poverty-percent'
+  | 'applicable-percentage'
+  | 'contribution'
+  | 'benchmark'
+  | 'credit';

@@ -1,0 +1,45 @@
+import { findDefaultPrice } from '../care/care-years.ts';
+import { maxDrugs } from '../drugs/catalog.ts';
+import { needsCoverage } from '../subsidy/assistance.ts';
+import type { QuoteRequest } from '../types.ts';
+
+/** Bounds the work of a quote, together with the number of plans in a county. */
+const maxCareEntries = 100;
+
+/** Returns what is wrong with a request that fits its schema. No message repeats a value, which may be private. */
+export function findQuoteFaults(request: QuoteRequest): { pointer: string; detail: string }[] {
+  const { people, householdSize, income, benchmark, credit, planYear, effectiveDate } = request;
+  const faults: { pointer: string; detail: string }[] = [];
+  const add = (pointer: string, detail: string) => faults.push({ pointer, detail });
+  if (householdSize !== undefined && householdSize < people.length) {
+    add('/householdSize', 'must be at least the number of people; quote separate tax households separately');
+  }
+  if (!people.some(needsCoverage)) add('/people', 'must have at least one person who needs coverage');
+  if (benchmark !== undefined && income === undefined) add('/income', 'is required together with benchmark');
+  if (request.previousIncome !== undefined) {
+    if (income === undefined) add('/income', 'is required together with previousIncome');
+    if (request.currentPlan === undefined) add('/currentPlan', 'is required together with previousIncome');
+  }
+  if (benchmark !== undefined && credit !== undefined)
+    add('/credit', 'cannot be combined with benchmark; send only one');
+  if (planYear !== undefined && effectiveDate !== undefined && !effectiveDate.startsWith(`${planYear}-`)) {
+    add('/effectiveDate', 'must be in planYear');
+  }
+  for (const role of ['self', 'spouse']) {
+    if (people.filter(({ relationship }) => relationship === role).length > 1) {
+      add('/people', `must have at most one person whose relationship is "${role}"`);
+    }
+  }
+  if (people.flatMap(({ care = [] }) => care).length > maxCareEntries) {
+    add('/people', `must have at most ${maxCareEntries} entries of care in all`);
+  }
+  if (people.flatMap(({ drugs = [] }) => drugs).length > maxDrugs)
+    add('/people', `must have at most ${maxDrugs} drugs in all`);
+  for (const [index, { care = [] }] of people.entries()) {
+    for (const [entry, { service, price }] of care.entries()) {
+      if ((price ?? findDefaultPrice(service)) !== undefined) continue;
+      add(`/people/${index}/care/${entry}/price`, 'is required, because this service has no default price');
+    }
+  }
+  return faults;
+}

@@ -1,0 +1,109 @@
+/** A plan as a quote shows it. */
+import { type CareCost, findHouseholdLimit, findLimits, sumCareCost, type Use } from '../care/care-cost.ts';
+import { toServiceName } from '../care/service-words.ts';
+import { findWorstCase, yearlyCost } from '../care/yearly-cost.ts';
+import type { HouseholdDrugs } from '../drugs/household-drugs.ts';
+import { noteDrugs } from '../drugs/notes.ts';
+import { type PricedYear, priceYear } from '../drugs/price-year.ts';
+import { variantLabels } from '../id.ts';
+import { fromCents } from '../money.ts';
+import type { QuoteItem } from '../types.ts';
+import type { NoteOf, PlanNoteCode } from './note-codes.ts';
+import type { Offer } from './offers.ts';
+
+/** One list for each person who enrolls. */
+export type HouseholdCare = readonly (readonly Use[])[];
+
+export const netPremium = ({ premium, credit }: Offer): number => premium - credit;
+
+/** It is a lower bound unless the year is complete. */
+export const findYearlyCost = (offer: Offer, { cost }: PricedYear): number =>
+  yearlyCost(netPremium(offer), sumCareCost(cost));
+
+const toAmount = (cents: number | undefined) => (cents === undefined ? undefined : fromCents(cents));
+
+export function toItem(
+  offer: Offer,
+  care: HouseholdCare,
+  drugs: HouseholdDrugs,
+  services: readonly string[] | undefined,
+): QuoteItem {
+  const { plan } = offer;
+  const { variant } = plan.kind;
+  const size = care.length;
+  const covered = drugs.findIn(plan);
+  const year = priceYear(plan, care, covered);
+  const hasCare = !drugs.isEmpty || care.some((uses) => uses.length > 0);
+  const known = year.isComplete && hasCare ? year.cost : undefined;
+  const hasLowerBound = !year.isComplete && !drugs.isEmpty;
+  const quoted = covered.map((drug, at) => drugs.describe(drug, plan, year.drugCosts[at]));
+  const notes = [...(listNotes(offer, year.unknownService) ?? []), ...noteDrugs(quoted)];
+  const perPerson = (name: 'deductible' | 'drugDeductible' | 'outOfPocketLimit') =>
+    size === 1 ? undefined : findLimits(plan.limits, size, name).perPerson;
+  return {
+    objectId: plan.objectId,
+    planName: plan.planName,
+    issuer: plan.issuer,
+    metalLevel: plan.metalLevel,
+    planType: plan.planType,
+    variant,
+    variantLabel: variant && variantLabels[variant],
+    premium: fromCents(offer.premium),
+    credit: fromCents(offer.credit),
+    netPremium: fromCents(netPremium(offer)),
+    careCost: known && fromCents(sumCareCost(known)),
+    careCostParts: known && toParts(known),
+    yearlyCost: year.isComplete ? fromCents(findYearlyCost(offer, year)) : undefined,
+    careCostAtLeast: hasLowerBound ? fromCents(sumCareCost(year.cost)) : undefined,
+    yearlyCostAtLeast: hasLowerBound ? fromCents(findYearlyCost(offer, year)) : undefined,
+    drugs: drugs.isEmpty ? undefined : quoted,
+    drugListDate: drugs.findList(plan)?.date,
+    worstCase: toAmount(findWorstCase(plan, netPremium(offer), size)),
+    deductible: findHouseholdLimit(plan, size, 'deductible'),
+    deductiblePerPerson: perPerson('deductible'),
+    drugDeductible: findHouseholdLimit(plan, size, 'drugDeductible'),
+    drugDeductiblePerPerson: perPerson('drugDeductible'),
+    outOfPocketLimit: findHouseholdLimit(plan, size, 'outOfPocketLimit'),
+    outOfPocketLimitPerPerson: perPerson('outOfPocketLimit'),
+    isHsaEligible: plan.isHsaEligible,
+    isStandardized: plan.isStandardized,
+    needsReferral: plan.needsReferral,
+    hasChildDental: plan.hasChildDental,
+    hasAdultDental: plan.hasAdultDental,
+    documents: plan.documents,
+    services: listServiceTerms(plan, services),
+    notes: notes.length === 0 ? undefined : notes,
+  };
+}
+
+export const listServiceTerms = ({ benefits }: Offer['plan'], services: readonly string[] | undefined) =>
+  services?.map((service) => ({ service, ...benefits[service] }));
+
+const toParts = ({ deductible, copay, coinsurance, notCovered }: CareCost) => ({
+  deductible: fromCents(deductible),
+  copay: fromCents(copay),
+  coinsurance: fromCents(coinsurance),
+  notCovered: fromCents(notCovered),
+});
+
+export function listNotes(
+  { missingVariant, lacksEhbShare, credit }: Offer,
+  unknownService: string | undefined,
+): NoteOf<PlanNoteCode>[] | undefined {
+  const notes: NoteOf<PlanNoteCode>[] = [];
+  if (missingVariant !== undefined) {
+    const text = `You qualify for "${variantLabels[missingVariant]}", but we do not have that version of this plan. Your costs for care would be lower than shown.`;
+    notes.push({ code: 'missing-variant', text, values: { variant: missingVariant } });
+  }
+  if (lacksEhbShare) {
+    const effect =
+      credit > 0 ? 'The credit may pay slightly less than shown.' : 'No credit is applied to it.';
+    const text = `This plan does not state the share of its premium that a tax credit can pay. ${effect}`;
+    notes.push({ code: 'unknown-ehb-share', text, values: { credit: fromCents(credit) } });
+  }
+  if (unknownService !== undefined) {
+    const text = `This plan states no price for "${toServiceName(unknownService)}", so the cost of your care is unknown.`;
+    notes.push({ code: 'unknown-price', text, values: { service: unknownService } });
+  }
+  return notes.length === 0 ? undefined : notes;
+}

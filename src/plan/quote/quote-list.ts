@@ -1,0 +1,161 @@
+/** Filters, counts and sorts the offers of a quote. */
+import { groupBy } from '../../lib/group-by.ts';
+import { findHouseholdLimit } from '../care/care-cost.ts';
+import { findWorstCase } from '../care/yearly-cost.ts';
+import { type HouseholdDrugs, noDrugs } from '../drugs/household-drugs.ts';
+import { priceYear } from '../drugs/price-year.ts';
+import { withoutVariant } from '../id.ts';
+import { toMetal } from '../kind.ts';
+import { toCents } from '../money.ts';
+import type { PlanCard } from '../rating/rate-card.ts';
+import type { Quote, QuoteRequest } from '../types.ts';
+import type { Offer } from './offers.ts';
+import { findYearlyCost, type HouseholdCare, netPremium } from './quote-item.ts';
+
+type Filter = NonNullable<QuoteRequest['filter']>;
+/** For each property of a filter, whether an offer meets it. */
+export type Conditions = ReadonlyMap<keyof Filter, (offer: Offer) => boolean>;
+
+const features = ['isHsaEligible', 'isStandardized', 'hasChildDental', 'hasAdultDental'] as const;
+
+export function toConditions(filter: Filter, householdSize: number, drugs = noDrugs): Conditions {
+  const { metalLevel, planType, issuer, objectId, deductibleMax, netPremiumMax } = filter;
+  const conditions = new Map<keyof Filter, (offer: Offer) => boolean>();
+  const addList = (
+    name: keyof Filter,
+    values: readonly string[] = [],
+    read: (plan: PlanCard) => string | undefined,
+  ) => {
+    const wanted = new Set(values.map((value) => value.toLowerCase()));
+    if (wanted.size > 0) conditions.set(name, ({ plan }) => wanted.has(read(plan)?.toLowerCase() ?? ''));
+  };
+  addList('metalLevel', metalLevel?.map(toMetal), (plan) => plan.kind.metal);
+  addList('planType', planType, (plan) => plan.planType);
+  addList('issuer', issuer, (plan) => plan.issuer);
+  if (objectId?.length) {
+    // An id of any variant finds the plan, because the variant changes with the income.
+    const wanted = new Set(objectId.map(withoutVariant));
+    conditions.set('objectId', ({ plan }) =>
+      plan.kind.variant === undefined
+        ? objectId.includes(plan.objectId)
+        : wanted.has(withoutVariant(plan.objectId)),
+    );
+  }
+  if (deductibleMax !== undefined) {
+    conditions.set(
+      'deductibleMax',
+      ({ plan }) => (findHouseholdLimit(plan, householdSize, 'deductible') ?? Infinity) <= deductibleMax,
+    );
+  }
+  if (netPremiumMax !== undefined)
+    conditions.set('netPremiumMax', (offer) => netPremium(offer) <= toCents(netPremiumMax));
+  for (const name of features) {
+    if (filter[name] !== undefined)
+      conditions.set(name, ({ plan }) => (plan[name] ?? false) === filter[name]);
+  }
+  if (filter.coversDrugs !== undefined)
+    conditions.set('coversDrugs', ({ plan }) => drugs.areCoveredBy(plan) === filter.coversDrugs);
+  return conditions;
+}
+
+export function filterOffers(
+  offers: readonly Offer[],
+  conditions: Conditions,
+  ignored?: keyof Filter,
+): Offer[] {
+  const tests = [...conditions].filter(([name]) => name !== ignored).map(([, test]) => test);
+  return offers.filter((offer) => tests.every((test) => test(offer)));
+}
+
+const maxFacetValues = 50;
+
+/** Each facet ignores its own filter, so that it shows what another choice would find. */
+export function countFacets(
+  offers: readonly Offer[],
+  conditions: Conditions,
+  drugs = noDrugs,
+): Quote['facets'] {
+  const count = (name: keyof Filter, read: (plan: PlanCard) => string | undefined) => {
+    const groups = groupBy(filterOffers(offers, conditions, name), ({ plan }) => read(plan));
+    return [...groups]
+      .flatMap(([value, group]) => (value === undefined ? [] : [{ value, count: group.length }]))
+      .sort((a, b) => b.count - a.count || (a.value < b.value ? -1 : 1))
+      .slice(0, maxFacetValues);
+  };
+  return {
+    metalLevel: count('metalLevel', ({ kind }) => kind.metal?.replace(/^./, (first) => first.toUpperCase())),
+    planType: count('planType', (plan) => plan.planType),
+    issuer: count('issuer', (plan) => plan.issuer),
+    features: [
+      ...features.flatMap((name) => count(name, (plan) => (plan[name] ? name : undefined))),
+      ...(drugs.isEmpty
+        ? []
+        : count('coversDrugs', (plan) => (drugs.areCoveredBy(plan) ? 'coversDrugs' : undefined))),
+    ],
+  };
+}
+
+type Sort = NonNullable<QuoteRequest['sort']>;
+
+/** An unknown amount sorts last. */
+const unknown = Number.MAX_VALUE;
+
+/** In cents, and more than any year costs. Lower bounds rank after all complete costs, and in their own order. */
+const incomplete = 2 ** 52;
+
+function readYearlyCost(offer: Offer, care: HouseholdCare, drugs: HouseholdDrugs): number | undefined {
+  const year = priceYear(offer.plan, care, drugs.findIn(offer.plan));
+  if (year.isComplete) return findYearlyCost(offer, year);
+  return drugs.isEmpty ? undefined : incomplete + findYearlyCost(offer, year);
+}
+
+const readers: Record<
+  Sort,
+  (offer: Offer, care: HouseholdCare, drugs: HouseholdDrugs) => number | undefined
+> = {
+  netPremium,
+  premium: (offer) => offer.premium,
+  yearlyCost: readYearlyCost,
+  worstCase: (offer, care) => findWorstCase(offer.plan, netPremium(offer), care.length),
+  deductible: ({ plan }, care) => findHouseholdLimit(plan, care.length, 'deductible'),
+  outOfPocketLimit: ({ plan }, care) => findHouseholdLimit(plan, care.length, 'outOfPocketLimit'),
+};
+
+/** Lowest first. Ties go by net premium, then by id; those in the yearly cost first go to the lower worst case. */
+export function sortOffers(
+  offers: readonly Offer[],
+  sort: Sort,
+  care: HouseholdCare,
+  drugs = noDrugs,
+): Offer[] {
+  const read = (name: Sort, offer: Offer) => readers[name](offer, care, drugs) ?? unknown;
+  return offers
+    .map((offer) => ({
+      offer,
+      key: read(sort, offer),
+      tie: sort === 'yearlyCost' ? read('worstCase', offer) : 0,
+    }))
+    .sort(
+      (a, b) =>
+        a.key - b.key ||
+        a.tie - b.tie ||
+        netPremium(a.offer) - netPremium(b.offer) ||
+        (a.offer.plan.objectId < b.offer.plan.objectId ? -1 : 1),
+    )
+    .map(({ offer }) => offer);
+}
+
+const pickedAmounts = ['yearlyCost', 'netPremium', 'worstCase'] as const;
+
+/** Returns the offers to start with, each with the amounts in which it is lowest. Ties go to the lower yearly cost. */
+export function pickOffers(offers: readonly Offer[], care: HouseholdCare, drugs: HouseholdDrugs) {
+  const byYearlyCost = sortOffers(offers, 'yearlyCost', care, drugs);
+  const picks = new Map<Offer, (typeof pickedAmounts)[number][]>();
+  for (const name of pickedAmounts) {
+    const amounts = byYearlyCost.map((offer) => readers[name](offer, care, drugs) ?? unknown);
+    const lowest = Math.min(...amounts);
+    const offer = byYearlyCost[amounts.indexOf(lowest)];
+    if (offer !== undefined && lowest < incomplete) picks.set(offer, [...(picks.get(offer) ?? []), name]);
+  }
+  return [...picks].map(([offer, lowest]) => ({ offer, lowest }));
+}

@@ -1,0 +1,198 @@
+/** What a quote has assumed, and what the household should know before it relies on it. */
+
+import { listUses } from '../care/care-years.ts';
+import { variantLabels } from '../id.ts';
+import { fromCents } from '../money.ts';
+import { noteFictional } from '../rating/fictional.ts';
+import { independentAge } from '../rating/household.ts';
+import { hasTiers, type Market } from '../rating/market.ts';
+import type { Place } from '../rating/premium.ts';
+import {
+  type Assistance,
+  type Credit,
+  findAssistance,
+  isCreditEligible,
+  isSubsidized,
+  needsCoverage,
+} from '../subsidy/assistance.ts';
+import { findIncomeLimit } from '../subsidy/contribution.ts';
+import type { Law } from '../subsidy/law.ts';
+import { guessProgram } from '../subsidy/programs.ts';
+import type { Note, QuotePerson, QuoteRequest } from '../types.ts';
+import type { AssumptionCode } from './note-codes.ts';
+import type { Offers } from './offers.ts';
+import { noteCounty, noteSmallGroupPlans, type QuotedCounty } from './place-notes.ts';
+import { dollars } from './quote-subsidy.ts';
+
+/** A quote's inputs and results. */
+interface Quoted extends Offers {
+  readonly request: QuoteRequest;
+  readonly market: Market;
+  readonly place: Place;
+  readonly county: QuotedCounty;
+  readonly law: Law;
+  readonly assistance: Assistance;
+}
+
+/** An income within this share of the limit gets a warning. */
+const nearLimit = 0.1;
+
+export function listAssumptions(quoted: Quoted): Note[] {
+  const { request, market, county } = quoted;
+  const notes = [
+    ...noteFictional(market),
+    ...noteCounty(county),
+    ...(request.market === 'small-group' ? noteSmallGroupPlans(market, county) : []),
+  ];
+  for (const [code, text, values] of [...noteCredit(quoted), ...notePeople(quoted), ...notePlans(quoted)])
+    notes.push({ code, text, ...(values && { values }) });
+  return notes;
+}
+
+type Notes = Generator<readonly [code: AssumptionCode, text: string, values?: Note['values']]>;
+
+function* noteCredit(quoted: Quoted): Notes {
+  const { request, market, county, law } = quoted;
+  const { credit } = quoted.assistance;
+  if (!isSubsidized(request))
+    return yield ['no-credit', 'No tax credit is applied to dental or small-group plans.'];
+  if (credit === undefined)
+    return yield ['no-income', 'These are full prices. Add your income to see whether you get a tax credit.'];
+  yield [
+    'credit-eligibility',
+    'A tax credit requires an eligible immigration status, a joint tax return if you are married, and no affordable offer of coverage from an employer.',
+  ];
+  yield* noteIncomeLimit(quoted, credit);
+  if (credit.given === 'credit' && credit.basis === undefined) {
+    const cause = request.income === undefined ? 'without your income' : 'for this year or state';
+    yield [
+      'no-cost-sharing-reductions',
+      `Cost-sharing reductions cannot be calculated ${cause}. Your deductible and copays may be lower than shown.`,
+    ];
+  }
+  if (request.exchange === 'off' || request.exchange === 'any')
+    yield ['off-exchange', 'Off-exchange plans get no tax credit or cost-sharing reductions.'];
+  if (law[market.planYear]?.states.withOwnSubsidies.includes(county.state))
+    yield ['state-subsidy', 'Your state has subsidies of its own, which are not included.'];
+}
+
+function* noteIncomeLimit(
+  { request, market, place, county, law }: Quoted,
+  { basis, status, amount, given }: Credit,
+): Notes {
+  const limit = basis && findIncomeLimit(basis.law, basis);
+  if (basis === undefined || limit === undefined || status === 'not-eligible' || status === 'other-program')
+    return;
+  const distance = Math.abs(basis.income - limit);
+  if (distance > nearLimit * limit) return;
+  const values = { distance: fromCents(distance), limit: fromCents(limit) };
+  if (basis.income <= limit) {
+    const where = distance === 0 ? 'exactly at' : `${dollars(distance)} under`;
+    const stake = amount ? `your whole credit of ${dollars(amount)} a month` : 'any tax credit';
+    yield [
+      'near-income-limit',
+      `Your income is ${where} the limit. Above ${dollars(limit)}, you would lose ${stake}. A credit that turns out to be too high must be repaid in full with your taxes.`,
+      { ...values, ...(amount && { credit: fromCents(amount) }) },
+    ];
+    return;
+  }
+  // At the limit, other people may be in the benchmark: New York's CHIP reaches 405%.
+  const atLimit =
+    given === 'credit'
+      ? undefined
+      : findAssistance({ ...request, income: fromCents(limit) }, market, place, county.state, law).credit
+          ?.amount;
+  const stake =
+    atLimit === undefined ? 'you may get a tax credit' : `your credit would be ${dollars(atLimit)} a month`;
+  yield [
+    'over-income-limit',
+    `Your income is ${dollars(distance)} over the limit. At ${dollars(limit)}, ${stake}. The income that counts is after deductions such as IRA and HSA contributions.`,
+    { ...values, ...(atLimit !== undefined && { credit: fromCents(atLimit) }) },
+  ];
+}
+
+function* notePeople({ request, market, place, assistance, household }: Quoted): Notes {
+  const { enrollees, programs, separateVariant, credit } = assistance;
+  const guess = (person: QuotePerson, day: string) =>
+    person.program ?? (credit?.basis ? guessProgram(person, credit.basis, day) : 'none');
+  const ineligible = credit === undefined ? [] : enrollees.filter((each) => !isCreditEligible(each));
+  if (enrollees.length < request.people.filter(needsCoverage).length) {
+    yield [
+      'other-program',
+      'Premiums and care leave out people who probably qualify for Medicaid, CHIP, Medicare or a state program. Those programs decide who qualifies.',
+    ];
+  }
+  const lastDay = `${market.planYear}-12-31`;
+  if (
+    request.people.some((each, at) => programs[at] === 'state-program' && guess(each, lastDay) === 'none')
+  ) {
+    yield [
+      'program-ends',
+      "The income limit of your state's program falls later in this year, and your income is above the new one. For coverage from then on, add its start date.",
+    ];
+  }
+  if (!request.people.every(needsCoverage)) {
+    yield [
+      'needs-no-coverage',
+      'Premiums and care leave out people who need no coverage. They still count toward the size of your household.',
+    ];
+  }
+  if (ineligible.length > 0) {
+    yield [
+      'not-credit-eligible',
+      "Premiums include people who can't get a tax credit, but the credit does not. That applies after declining affordable coverage from an employer, after losing Medicaid under the work requirement, and from 2027 to noncitizens other than green-card holders, Cuban and Haitian entrants, and COFA migrants.",
+    ];
+  }
+  if (ineligible.some((each) => guess(each, place.day ?? lastDay) !== (each.program ?? 'none'))) {
+    yield [
+      'may-have-program',
+      "By age and income, someone who can't get a tax credit might still qualify for Medicaid, CHIP, Medicare or a state program. Ask before you buy a plan for them.",
+    ];
+  }
+  if (separateVariant !== undefined) {
+    yield [
+      'separate-policies',
+      `Sharing a policy with someone who can't get a tax credit costs you cost-sharing reductions. On a separate policy, the others would keep "${variantLabels[separateVariant]}".`,
+      { variant: separateVariant },
+    ];
+  }
+  if (enrollees.filter(({ age }) => age >= independentAge).length > 2) {
+    yield [
+      'one-family',
+      'Everyone is quoted as one family with one deductible, although more than two people are 26 or older. Quote separate families separately, and employees as a group.',
+    ];
+  }
+  if (household.singles > 0 && hasTiers(market)) {
+    yield [
+      'single-policies',
+      'In plans priced by family tier, a third adult or a dependent of 26 or older needs a single policy. Its premium is included, but its separate deductible is not.',
+    ];
+  }
+}
+
+function* notePlans({ request, assistance, hidesCatastrophic }: Quoted): Notes {
+  if (hidesCatastrophic) {
+    yield [
+      'catastrophic-exemption',
+      'Catastrophic plans are sold here, too. From age 30, they require a hardship or affordability exemption, which the Marketplace decides.',
+    ];
+  }
+  if (request.market === 'small-group' && request.effectiveDate === undefined) {
+    yield [
+      'first-quarter',
+      'Small-group rates can change each quarter. These are the first rates of the year, so coverage that starts later may cost more.',
+    ];
+  }
+  if (assistance.enrollees.some((each) => listUses(each).length > 0)) {
+    yield [
+      'care',
+      'Care is priced in network and in the order given, with 12 months of premiums. Of the limits on a benefit, only visits per year are applied. Actual prices vary.',
+    ];
+  }
+  if (assistance.enrollees.some(({ drugs = [] }) => drugs.length > 0)) {
+    yield [
+      'drugs',
+      "Drugs are priced after each person's other care, in addition to any prescriptions in it, and as one-month supplies. Drug lists change during the year: check the insurer's own before you enroll.",
+    ];
+  }
+}

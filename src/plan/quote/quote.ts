@@ -1,0 +1,93 @@
+/** Which plans a household can buy, and what each will cost: the answer to `POST /v1/quotes`. */
+
+import { careYears, defaultPrices, findDefaultPrice, listUses } from '../care/care-years.ts';
+import { type DrugData, HouseholdDrugs, noDrugData } from '../drugs/household-drugs.ts';
+import { withoutMixing } from '../rating/fictional.ts';
+import { hasTiers, type Market, oncePerMarket } from '../rating/market.ts';
+import { coversPartOf } from '../rating/premium.ts';
+import type { PlanCard } from '../rating/rate-card.ts';
+import { findAssistance } from '../subsidy/assistance.ts';
+import { law as currentLaw, type Law } from '../subsidy/law.ts';
+import type { Quote, QuoteRequest } from '../types.ts';
+import { findOffers } from './offers.ts';
+import type { QuotedCounty } from './place-notes.ts';
+import { toItem } from './quote-item.ts';
+import { countFacets, filterOffers, pickOffers, sortOffers, toConditions } from './quote-list.ts';
+import { listAssumptions } from './quote-notes.ts';
+import { toSubsidy } from './quote-subsidy.ts';
+
+const defaultLimit = 20;
+const maxLeftOut = 100;
+
+const disclaimer =
+  'This is an estimate, not an offer of coverage or an eligibility determination. The Marketplace decides your tax credit, and the insurer your premium and benefits. Check the Summary of Benefits and Coverage before you enroll.';
+
+/** @param request one in which `findQuoteFaults` finds nothing */
+export function quote(
+  request: QuoteRequest,
+  stored: Market,
+  county: QuotedCounty,
+  law: Law = currentLaw,
+  drugData: DrugData = noDrugData,
+): Quote {
+  const market = withoutMixing(stored);
+  const { zipCode, people, filter = {}, include = [], offset = 0, limit = defaultLimit } = request;
+  const place = { county: market.county, zipCode, day: request.effectiveDate };
+  const assistance = findAssistance(request, market, place, county.state, law);
+  const { programs, enrollees, silverVariant, credit } = assistance;
+  const found = findOffers(request, market, place, assistance);
+  const { offers, leftOut, household } = found;
+  const care = enrollees.map(listUses);
+  const drugs = new HouseholdDrugs(people, enrollees, drugData);
+  const conditions = toConditions(filter, household.size, drugs);
+  const matching = sortOffers(filterOffers(offers, conditions), request.sort ?? 'netPremium', care, drugs);
+  return {
+    planYear: market.planYear,
+    county: market.county,
+    countyName: county.name,
+    state: county.state,
+    needsZipCode: zipCode === undefined && isDivided(market),
+    subsidy: credit && toSubsidy(credit, silverVariant, request.benchmark),
+    people: people.map((person, index) => ({
+      program: programs[index] ?? 'none',
+      isQuoted: enrollees.includes(person),
+    })),
+    familyTier: hasTiers(market) ? household.tier : undefined,
+    items: matching
+      .slice(offset, offset + limit)
+      .map((offer) => toItem(offer, care, drugs, request.services)),
+    total: matching.length,
+    picks: include.includes('picks')
+      ? pickOffers(offers, care, drugs).map(({ offer, lowest }) => ({
+          lowest,
+          item: toItem(offer, care, drugs, request.services),
+        }))
+      : undefined,
+    leftOut: leftOut
+      .sort((a, b) => (a.plan.objectId < b.plan.objectId ? -1 : 1))
+      .slice(0, maxLeftOut)
+      .map(({ plan: { objectId, planName, issuer }, reason }) => ({ objectId, planName, issuer, reason })),
+    leftOutTotal: leftOut.length,
+    facets: include.includes('facets') ? countFacets(offers, conditions, drugs) : undefined,
+    careYears: include.includes('careYears') ? pricedCareYears : undefined,
+    defaultPrices: include.includes('careYears') ? defaultPrices : undefined,
+    assumptions: listAssumptions({ request, market, place, county, law, assistance, ...found }),
+    disclaimer,
+  };
+}
+
+/** Whether a plan is of the market and coverage that a request asks for. */
+export function isOfKind({ kind }: PlanCard, request: QuoteRequest): boolean {
+  const { market = 'individual', coverage = 'medical' } = request;
+  return kind.market === market && kind.isDental === (coverage === 'dental');
+}
+
+const isDivided = oncePerMarket(({ cards, county }) =>
+  cards.some(({ rates }) => rates.some((each) => coversPartOf(each, county))),
+);
+
+const pricedCareYears = Object.entries(careYears).map(([name, { label, care }]) => ({
+  name,
+  label,
+  care: care.map((each) => ({ ...each, price: each.price ?? findDefaultPrice(each.service) })),
+}));

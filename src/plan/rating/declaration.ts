@@ -1,0 +1,44 @@
+/** Checks the plans of a county against those that were declared to be its state's whole market. */
+
+import type { MarketDeclaration } from '../types.ts';
+import type { Declaration, Market } from './market.ts';
+import type { RateCard } from './rate-card.ts';
+
+export type BenchmarkPlans = NonNullable<MarketDeclaration['benchmarkPlans']>;
+
+/** Returns the same market for the same list of cards. */
+export type ToMarket = (county: string, cards: readonly RateCard[]) => Market;
+
+/** A plan that is declared without counties may be sold in only a part of the state. */
+export const listStatewidePlans = (groups: BenchmarkPlans): Set<string> =>
+  new Set(groups.flatMap(({ counties, objectIds }) => (counties ? [] : objectIds)));
+
+/** @param isSoldElsewhere whether one of the statewide plans has rates in this year, but none for this county */
+export function checkAgainst(
+  groups: BenchmarkPlans,
+  planYear: number,
+  isSoldElsewhere: (objectId: string, county: string) => boolean,
+): ToMarket {
+  const objectIds = new Set(groups.flatMap((group) => group.objectIds));
+  const markets = new WeakMap<readonly RateCard[], Market>();
+
+  function compare(county: string, cards: readonly RateCard[]): Declaration | undefined {
+    const inCounty = groups.filter(({ counties }) => counties?.includes(county) ?? true);
+    if (inCounty.length === 0) return undefined;
+    const present = new Set(cards.map(({ plan }) => plan.objectId));
+    const missing = { silver: [] as string[], dental: [] as string[] };
+    for (const group of inCounty) {
+      for (const id of group.objectIds) {
+        if (present.has(id) || (group.counties === undefined && isSoldElsewhere(id, county))) continue;
+        missing[group.kind].push(id);
+      }
+    }
+    return { objectIds, missing };
+  }
+
+  return (county, cards) => {
+    const market = markets.get(cards) ?? { county, planYear, cards, declared: compare(county, cards) };
+    markets.set(cards, market);
+    return market;
+  };
+}

@@ -1,0 +1,148 @@
+/** Explains a renewal to the shopper: what happens to the plan, what was assumed, and why an amount is unknown. */
+
+import { variantLabels } from '../id.ts';
+import type { NoteOf, RenewalNoteCode } from '../quote/note-codes.ts';
+import type { Offer } from '../quote/offers.ts';
+import { listNotes } from '../quote/quote-item.ts';
+import { toSubsidy } from '../quote/quote-subsidy.ts';
+import { independentAge } from '../rating/household.ts';
+import type { Market } from '../rating/market.ts';
+import type { Place } from '../rating/premium.ts';
+import type { PlanCard } from '../rating/rate-card.ts';
+import { type Assistance, isCreditEligible, needsCoverage } from '../subsidy/assistance.ts';
+import { medicareAge } from '../subsidy/programs.ts';
+import { chooseVariant } from '../subsidy/variant.ts';
+import type { QuoteRequest, Renewal } from '../types.ts';
+import { toPlanId } from './crosswalk.ts';
+
+type Note = NoteOf<RenewalNoteCode>;
+
+/** Where no relationship is stated, someone this much older may be a parent. */
+const minParentYears = 15;
+
+/** A household in one of the two years. */
+export interface Year {
+  readonly request: QuoteRequest;
+  readonly market: Market;
+  readonly place: Place;
+  readonly assistance: Assistance;
+  /** False if they may have a credit, but its amount is unknown. */
+  readonly isCreditKnown: boolean;
+}
+
+export function knowsCredit(offer: Offer, { isCreditKnown }: Year): boolean {
+  return !offer.canGetCredit || (isCreditKnown && !(offer.lacksEhbShare && offer.credit === 0));
+}
+
+export function describeRenewal(
+  status: Renewal['status'],
+  current: PlanCard,
+  next: PlanCard | undefined,
+  year: number,
+): string {
+  const name = current.planName ?? toPlanId(current);
+  const nextName = next && (next.planName ?? toPlanId(next));
+  const details: Record<Renewal['status'], string> = {
+    'same-plan': `${name} continues in ${year}${nextName === name ? '' : ` as ${nextName}`}.`,
+    'other-plan': `In ${year}, ${nextName} replaces ${nextName === name ? 'your plan of the same name' : name}.`,
+    'other-insurer': `In ${year}, ${nextName} from another insurer replaces ${name}. Check that your doctors and drugs are covered.`,
+    ended: `${name} ends where you live, and no plan replaces it. Choose a new plan for ${year}.`,
+    'not-stored': `We have no ${year} successor to ${name}. That does not mean the plan ends: check your renewal notice.`,
+    ambiguous: `More than one ${year} plan is listed as the successor to ${name}. Check your renewal notice.`,
+    'needs-zip-code': `What happens to ${name} in ${year} differs within this county. Add your ZIP code.`,
+    'not-offered': `The ${year} successor to ${name} is not offered to your household, for example because of an age limit. Check your renewal notice, or choose a new plan.`,
+    'unknown-premium': `${name} renews as ${nextName}, but its ${year} premium for your household is unknown.`,
+  };
+  return details[status];
+}
+
+export function noteYear(offer: Offer | undefined, year: Year): Note[] {
+  const { planYear } = year.market;
+  if (offer === undefined) {
+    const text =
+      year.assistance.enrollees.length === 0
+        ? `There is no ${planYear} premium, because no one who needs coverage had been born yet.`
+        : `Your ${planYear} premium is unknown, because we have no rate that fits your household and address in that year.`;
+    return [
+      { code: 'unknown-premium', text, values: { planYear, people: year.assistance.enrollees.length } },
+    ];
+  }
+  if (!knowsCredit(offer, year)) {
+    const text = `Your ${planYear} tax credit cannot be calculated, so only the premium before the credit is known.`;
+    return [{ code: 'unknown-credit', text, values: { planYear } }];
+  }
+  const notes = (listNotes(offer, undefined) ?? []).map(({ code, text, values }) => ({
+    code,
+    text: `${planYear}: ${text}`,
+    values: { ...values, planYear },
+  }));
+  const { credit, silverVariant } = year.assistance;
+  if (credit?.amount === 0) {
+    const { detail, status } = toSubsidy(credit, silverVariant, undefined);
+    return [...notes, { code: 'no-credit', text: `${planYear}: ${detail}`, values: { planYear, status } }];
+  }
+  if (offer.plan.kind.variant !== '00' || !credit?.amount) return notes;
+  const text = `The ${planYear} plan is off-exchange, so it gets no tax credit.`;
+  return [...notes, { code: 'off-exchange', text, values: { planYear } }];
+}
+
+/** Warns if the income does not fit the cost-sharing reductions that the household has. */
+export function noteVariant({ kind }: PlanCard, { market, assistance }: Year): Note[] {
+  const { variant = '01' } = kind;
+  if (variant === '00' || variant === '01' || variant === chooseVariant(kind, assistance.silverVariant))
+    return [];
+  const text = `Your ${market.planYear} plan is "${variantLabels[variant]}", which does not match the income and household used here. Your actual credit probably differed.`;
+  return [{ code: 'other-variant', text, values: { planYear: market.planYear, variant } }];
+}
+
+export function noteHousehold(before: Year, now: Year): Note[] {
+  const notes: Note[] = [];
+  const [last, next] = [before.market.planYear, now.market.planYear];
+  const add = (code: RenewalNoteCode, text: string, values?: Note['values']) =>
+    notes.push({ code, text, values: { planYear: next, ...values } });
+  const { income, previousIncome } = now.request;
+  const isSameIncome = income !== undefined && previousIncome === undefined;
+  const sameIncome = isSameIncome ? ', with the same income' : '';
+  add(
+    'year-younger',
+    `Amounts for ${last} assume that everyone was a year younger${sameIncome}.`,
+    isSameIncome ? { income } : {},
+  );
+  if (!before.request.people.every(needsCoverage))
+    add('same-coverage', `Amounts for ${last} leave out the people who need no coverage in ${next}.`);
+  if (before.assistance.credit !== undefined && !before.assistance.enrollees.every(isCreditEligible)) {
+    add(
+      'same-eligibility',
+      `Amounts for ${last} assume that whoever can't get a tax credit in ${next} had none then, either. If they had one, you paid less than shown.`,
+    );
+  }
+
+  const { enrollees } = now.assistance;
+  const agesBefore = before.assistance.enrollees.map(({ age }) => age);
+  const agesNow = enrollees.map(({ age }) => age);
+  if (agesBefore.length > 0 && agesBefore.map((age) => age + 1).join() !== agesNow.join()) {
+    add(
+      'different-people',
+      `The premiums cover different people, because of a birth or a public program such as Medicaid or Medicare. Ages in ${last}: ${agesBefore.join(', ')}. In ${next}: ${agesNow.join(', ')}.`,
+      { agesBefore: agesBefore.join(', '), ages: agesNow.join(', ') },
+    );
+  }
+  const unstated = Math.max(...agesNow) >= independentAge + minParentYears ? 'dependent' : 'self';
+  if (
+    enrollees.some(
+      ({ age, relationship = unstated }) => age === independentAge && relationship === 'dependent',
+    )
+  ) {
+    add(
+      'turns-26',
+      `A child who has turned 26 usually needs a policy of their own, but is included in the ${next} premium.`,
+    );
+  }
+  if (agesNow.includes(medicareAge)) {
+    add(
+      'turns-65',
+      `Someone who has turned 65 usually moves to Medicare, but is included in the ${next} premium.`,
+    );
+  }
+  return notes;
+}

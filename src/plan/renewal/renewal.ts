@@ -1,0 +1,198 @@
+/** What becomes of a household's current plan in the quoted year, and what it pays in both years. */
+import { groupBy } from '../../lib/group-by.ts';
+import { compareDrugs, noteChange } from '../drugs/changes.ts';
+import { type DrugData, HouseholdDrugs, noDrugData } from '../drugs/household-drugs.ts';
+import { parseObjectId, withoutVariant } from '../id.ts';
+import { fromCents } from '../money.ts';
+import { findOffers, type LeftOut, type Offer } from '../quote/offers.ts';
+import { isOfKind } from '../quote/quote.ts';
+import { netPremium } from '../quote/quote-item.ts';
+import { toSubsidy } from '../quote/quote-subsidy.ts';
+import { isOfferedTo, priceCard } from '../rating/eligibility.ts';
+import { withoutMixing } from '../rating/fictional.ts';
+import { toHousehold } from '../rating/household.ts';
+import { type Market, oncePerMarket } from '../rating/market.ts';
+import type { PlanCard, RateCard } from '../rating/rate-card.ts';
+import { findAssistance } from '../subsidy/assistance.ts';
+import { law as currentLaw, type Law } from '../subsidy/law.ts';
+import type { Quote, QuoteRequest, Renewal } from '../types.ts';
+import { type Crosswalk, findSuccessor, toPlanId } from './crosswalk.ts';
+import {
+  describeRenewal,
+  knowsCredit,
+  noteHousehold,
+  noteVariant,
+  noteYear,
+  type Year,
+} from './renewal-notes.ts';
+import { toYearEarlier } from './year-earlier.ts';
+
+/** One county in the quoted year and in the year before. */
+export interface RenewalMarkets {
+  readonly state: string;
+  readonly now: Market;
+  readonly before: Market;
+  readonly crosswalk: Crosswalk;
+  readonly drugsNow?: DrugData;
+  readonly drugsBefore?: DrugData;
+}
+
+/**
+ * Returns the renewal, or what is wrong with `currentPlan`. Only the organization's own market decides that, so the answer
+ * is the same whether or not another organization has such a plan.
+ */
+export function renew(
+  request: QuoteRequest,
+  currentPlan: string,
+  markets: RenewalMarkets,
+  law: Law = currentLaw,
+): Renewal | { readonly fault: string } {
+  const toYear = (asked: QuoteRequest, stored: Market): Year => {
+    const market = withoutMixing(stored);
+    const place = { county: market.county, zipCode: asked.zipCode, day: asked.effectiveDate };
+    const assistance = findAssistance(asked, market, place, markets.state, law);
+    const { credit } = assistance;
+    const isCreditKnown = credit === undefined ? request.credit === undefined : credit.amount !== undefined;
+    return { request: asked, market, place, assistance, isCreditKnown };
+  };
+  const before = toYear(toYearEarlier(request), markets.before);
+  const now = toYear(request, markets.now);
+
+  const current = findCurrentCard(currentPlan, before);
+  if (current === undefined) return { fault: explainUnknownPlan(currentPlan, before.market.planYear) };
+  if (!isOfKind(current.plan, request)) {
+    return { fault: 'is another kind of plan than this quote is for; send its coverage and market' };
+  }
+  const previous = priceCurrentPlan(current, before);
+  const { status, plan, offer } = findNextPlan(current.plan, now, markets.crosswalk);
+  const { credit, silverVariant } = before.assistance;
+  const describeDrugs = (card: PlanCard, data = noDrugData) => {
+    const drugs = new HouseholdDrugs(request.people, now.assistance.enrollees, data);
+    return drugs.findIn(card).map((drug) => drugs.describe(drug, card));
+  };
+  const drugs = plan
+    ? compareDrugs(describeDrugs(current.plan, markets.drugsBefore), describeDrugs(plan, markets.drugsNow))
+    : [];
+  return {
+    status,
+    detail: describeRenewal(status, current.plan, plan, now.market.planYear),
+    ...(plan && { ...toNames(plan), ...toPrices(offer, now) }),
+    previous: {
+      planYear: before.market.planYear,
+      ...toNames(current.plan),
+      ...toPrices(previous, before),
+      subsidy: previous && credit && toSubsidy(credit, silverVariant, undefined),
+    },
+    drugs: drugs.length === 0 ? undefined : drugs,
+    notes: [
+      ...drugs.flatMap((drug) => noteChange(drug, now.market.planYear)),
+      ...noteYear(previous, before),
+      ...noteVariant(current.plan, before),
+      ...(offer ? noteYear(offer, now) : []),
+      ...noteHousehold(before, now),
+    ],
+  };
+}
+
+/** Returns the plans that a household may have had, each once, with an id that `currentPlan` accepts. */
+export function listPreviousPlans(request: QuoteRequest, before: Market): Quote['previousPlans'] {
+  return listPlansOnce(withoutMixing(before))
+    .filter((plan) => isOfKind(plan, request))
+    .map((plan) => ({ ...toNames(plan), objectId: toIdOfAllVariants(plan), metalLevel: plan.metalLevel }));
+}
+
+const listPlansOnce = oncePerMarket(({ cards }) => {
+  const byId = groupBy(
+    cards.map(({ plan }) => plan).sort((a, b) => (a.objectId < b.objectId ? -1 : 1)),
+    toIdOfAllVariants,
+  );
+  // Other variants may have their label in their name.
+  return [...byId.values()].flatMap((all) => all.find(({ kind }) => kind.variant === '01') ?? all[0] ?? []);
+});
+
+const toIdOfAllVariants = ({ objectId, kind }: PlanCard): string =>
+  kind.variant === undefined ? objectId : withoutVariant(objectId);
+
+/** An id without a variant means the variant that the household qualified for. */
+function findCurrentCard(currentPlan: string, before: Year): RateCard | undefined {
+  const { request, market, place } = before;
+  const exact = market.cards.filter(({ plan }) => plan.objectId === currentPlan);
+  const cards =
+    exact.length > 0 ? exact : market.cards.filter(({ plan }) => toIdOfAllVariants(plan) === currentPlan);
+  const chosen = offerOneOf(cards, before, request.exchange === 'off')?.plan;
+  const card = cards.find(({ plan }) => plan === chosen) ?? cards[0];
+  const isElsewhere = card && priceCard(card, place, toHousehold(request.people)) === 'sold-elsewhere';
+  return isElsewhere ? undefined : card;
+}
+
+function explainUnknownPlan(currentPlan: string, year: number): string {
+  const statedYear = parseObjectId(currentPlan)?.planYear ?? year;
+  if (statedYear !== year) return `must be a plan of ${year}, the year before the quoted one`;
+  return `is not among the stored ${year} plans for this county and ZIP code; include previousPlans to list the county's plans`;
+}
+
+/** Prices a plan, given as its variants. Returns undefined if these people cannot buy it. */
+function offerOneOf(
+  cards: readonly RateCard[],
+  { request, market, place, assistance }: Year,
+  prefersOffExchange: boolean,
+): Offer | LeftOut | undefined {
+  const isOff = prefersOffExchange && cards.some(({ plan }) => plan.kind.variant === '00');
+  const exchange = isOff ? 'off' : 'any';
+  const { offers, leftOut } = findOffers({ ...request, exchange }, { ...market, cards }, place, assistance);
+  return offers[0] ?? leftOut[0];
+}
+
+/** They have this variant, whichever their income suggests. */
+function priceCurrentPlan(card: RateCard, before: Year): Offer | undefined {
+  if (before.assistance.enrollees.length === 0) return undefined;
+  const assistance = { ...before.assistance, silverVariant: card.plan.kind.variant ?? '01' };
+  const found = offerOneOf([card], { ...before, assistance }, false);
+  return found && 'premium' in found ? found : undefined;
+}
+
+function findNextPlan(
+  current: PlanCard,
+  now: Year,
+  crosswalk: Crosswalk,
+): { status: Renewal['status']; plan?: PlanCard; offer?: Offer } {
+  const successor = findSuccessor(crosswalk, toPlanId(current), now.place);
+  const { request, market, assistance } = now;
+  const household = toHousehold(assistance.enrollees, request.market);
+  const hasAgedOff = !isOfferedTo(
+    current,
+    household,
+    { county: market.county },
+    request.hasCatastrophicExemption,
+  );
+  let planId = hasAgedOff ? successor.ageOffPlanId : undefined;
+  if (planId === undefined) {
+    if (successor.kind !== 'plan') return { status: successor.kind };
+    planId = successor.planId;
+  }
+  const cards = market.cards.filter(({ plan }) => toPlanId(plan) === planId);
+  if (cards.length === 0) return { status: 'not-stored' };
+  const found = offerOneOf(cards, now, current.kind.variant === '00' || request.exchange === 'off');
+  if (found === undefined) return { status: 'not-offered' };
+  const { plan } = found;
+  if ('reason' in found) {
+    return found.reason === 'needs-zip-code' ? { status: found.reason } : { status: 'unknown-premium', plan };
+  }
+  return { status: compareIds(toPlanId(current), toPlanId(plan)), plan, offer: found };
+}
+
+/** A HIOS plan id begins with the five digits of its insurer. */
+function compareIds(before: string, now: string): Renewal['status'] {
+  if (before === now) return 'same-plan';
+  const [first, second] = [before, now].map((id) => /^\d{5}(?=[A-Z]{2})/.exec(id)?.[0]);
+  return first === second ? 'other-plan' : 'other-insurer';
+}
+
+const toNames = ({ objectId, planName, issuer }: PlanCard) => ({ objectId, planName, issuer });
+
+function toPrices(offer: Offer | undefined, year: Year) {
+  if (offer === undefined) return {};
+  const premium = fromCents(offer.premium);
+  if (!knowsCredit(offer, year)) return { premium };
+  return { premium, credit: fromCents(offer.credit), netPremium: fromCents(netPremium(offer)) };
+}

@@ -1,0 +1,31 @@
+import { medicareAge } from '../subsidy/programs.ts';
+import type { QuotePerson, QuoteRequest } from '../types.ts';
+
+/**
+ * Returns the request of the same household a year earlier. Everyone is a year younger, nobody is pregnant, and a child of
+ * 0 is not born yet, so `people` may be empty. A benchmark or credit that the caller has sent is not that of the earlier year.
+ */
+export function toYearEarlier(request: QuoteRequest): QuoteRequest {
+  const { benchmark, credit, currentPlan, previousIncome, ...kept } = request;
+  const { planYear, effectiveDate, householdSize } = request;
+  const people = request.people.filter(({ age }) => age > 0).map(toYounger);
+  const newborns = request.people.length - people.length;
+  return {
+    ...kept,
+    people,
+    ...(planYear !== undefined && { planYear: planYear - 1 }),
+    ...(effectiveDate !== undefined && { effectiveDate: toDayYearEarlier(effectiveDate) }),
+    ...(householdSize !== undefined && { householdSize: householdSize - newborns }),
+    ...(previousIncome !== undefined && { income: previousIncome }),
+    // They have bought their plan, so they had whatever exemption it needed.
+    hasCatastrophicExemption: true,
+  };
+}
+
+function toYounger({ age, program, isPregnant, ...person }: QuotePerson): QuotePerson {
+  const isNewToMedicare = program === 'medicare' && age === medicareAge;
+  return { ...person, age: age - 1, ...(program !== undefined && !isNewToMedicare && { program }) };
+}
+
+const toDayYearEarlier = (day: string): string =>
+  `${Number(day.slice(0, 4)) - 1}${day.slice(4).replace('-02-29', '-02-28')}`;

@@ -1,0 +1,166 @@
+import { describe, expect, test } from 'bun:test';
+import { ask, makePlan } from '../market.fixture.ts';
+import { findQuoteFaults } from '../quote/quote-faults.ts';
+
+const benefits = [
+  ...['dental-checkup-child', 'basic-dental-child', 'major-dental-child'].map((code) => ({
+    code,
+    covered: true,
+  })),
+  { code: 'primary-care', covered: true, copay: 30, deductibleApplies: 'no' },
+];
+const plans = ['01', '02', '03', '04', '05', '06'].map((variant) =>
+  makePlan('silver', { 0: 300, 21: 520, 60: 1441 }, { variant, benefits }),
+);
+const findNote = ({ assumptions }, code) => assumptions.find((each) => each.code === code)?.text;
+
+describe('two people of 40 with $45,000', () => {
+  const care = [{ service: 'primary-care' }];
+  const quoteWith = (second, first = {}, more = {}) =>
+    ask(plans, {
+      income: 45000,
+      people: [
+        { age: 40, care, ...first },
+        { age: 40, care, ...second },
+      ],
+      ...more,
+    });
+
+  test.each([
+    [{}, 776, '04', 1040, 60, true],
+    [{ isCreditEligible: false }, 256, '01', 1040, 60, true],
+    [{ needsCoverage: false }, 256, '04', 520, 30, false],
+  ])('if one has %j', (person, credit, variant, premium, careCost, isQuoted) => {
+    expect(quoteWith(person)).toMatchObject({
+      subsidy: { credit, silverVariant: variant, monthlyContribution: 264 },
+      people: [{ isQuoted: true }, { isQuoted, program: 'none' }],
+      items: [{ variant, premium, netPremium: premium - credit, careCost }],
+    });
+  });
+
+  test('learn what separate policies would keep, and only if that is something', () => {
+    const ineligible = { isCreditEligible: false };
+    expect(findNote(quoteWith(ineligible), 'separate-policies')).toContain('Silver 73');
+    expect(findNote(quoteWith(ineligible, {}, { income: 60000 }), 'separate-policies')).toBeUndefined();
+  });
+
+  test('who are tribal members keep limited cost sharing, which needs no credit', () => {
+    const answer = quoteWith({ isTribalMember: true, isCreditEligible: false }, { isTribalMember: true });
+    expect(answer.subsidy.silverVariant).toBe('03');
+    expect(findNote(answer, 'separate-policies')).toContain('Zero cost sharing');
+  });
+
+  test.each([[{}], [{ credit: 300 }], [{ benchmark: 900 }]])(
+    'get nothing if neither is eligible, with %j',
+    (more) => {
+      expect(quoteWith({ isCreditEligible: false }, { isCreditEligible: false }, more)).toMatchObject({
+        subsidy: { status: 'not-eligible', credit: 0, silverVariant: '01' },
+        items: [{ netPremium: 1040 }],
+      });
+    },
+  );
+
+  test('leave out who needs no coverage also without a credit', () => {
+    expect(quoteWith({ needsCoverage: false }, {}, { income: undefined }).items[0].premium).toBe(520);
+    const dental = [makePlan('teeth', 20, { metalLevel: 'Low' })];
+    const people = [40, { age: 40, needsCoverage: false }];
+    expect(ask(dental, { coverage: 'dental', people }).items[0].premium).toBe(20);
+  });
+});
+
+test('a request in which nobody needs coverage is refused', () => {
+  expect(findQuoteFaults({ people: [{ age: 40, needsCoverage: false }] })).toMatchObject([
+    { pointer: '/people' },
+  ]);
+});
+
+test('someone who has lost Medicaid buys a plan at full price, and is told to ask', () => {
+  const answer = ask(
+    plans,
+    { income: 20000, people: [{ age: 40, isCreditEligible: false }] },
+    { state: 'OH' },
+  );
+  expect(answer).toMatchObject({ subsidy: { status: 'not-eligible' }, people: [{ program: 'none' }] });
+  expect(findNote(answer, 'may-have-program')).toBeDefined();
+});
+
+test('a parent who needs no coverage is not priced when the children have CHIP', () => {
+  expect(ask(plans, { people: [{ age: 40, needsCoverage: false }, 8] })).toMatchObject({
+    subsidy: { status: 'other-program' },
+    items: [{ premium: 300 }],
+  });
+});
+
+describe('public programs', () => {
+  const pregnant = (age) => ({ age, isPregnant: true });
+
+  test.each([
+    // 203% of $27,320, the guideline for three.
+    ['TX', 2027, 55459, [pregnant(28), 30], ['medicaid', 'none']],
+    ['TX', 2027, 55460, [pregnant(28), 30], ['none', 'none']],
+    ['IL', 2027, 80000, [pregnant(17), 45], ['medicaid-or-chip', 'none']],
+    // 138% of the guideline of 2026, not that of 2025.
+    ['OH', 2026, 22024, [30], ['medicaid']],
+    ['OH', 2026, 22025, [30], ['none']],
+    ['OH', 2025, 21597, [30], ['medicaid']],
+    ['OH', 2025, 21598, [30], ['none']],
+    ['NM', 2027, 80000, [35, 5, 6], ['none', 'medicaid-or-chip', 'none']],
+    ['MN', 2027, 77500, [35, 0, 1], ['none', 'medicaid-or-chip', 'none']],
+    ['ME', 2027, 60000, [20, 21], ['medicaid', 'none']],
+    ['DC', 2025, 30000, [30], ['medicaid']],
+    ['DC', 2026, 30000, [30], ['state-program']],
+    ['NY', 2025, 36000, [30], ['state-program']],
+    ['NY', 2027, 36000, [30], ['none']],
+  ])('in %s in %d with $%d at %j', (state, planYear, income, people, programs) => {
+    expect(ask(plans, { income, people }, { state, planYear }).people.map(({ program }) => program)).toEqual(
+      programs,
+    );
+  });
+
+  test('a pregnancy does not change the household for the credit', () => {
+    const subsidyOf = (person) => ask(plans, { income: 60000, people: [person, 30] }).subsidy;
+    expect(subsidyOf(pregnant(28))).toEqual(subsidyOf(28));
+  });
+
+  test("New York's Essential Plan reaches 250% until June 30, 2026", () => {
+    const on = (effectiveDate) =>
+      ask(plans, { income: 36000, effectiveDate }, { state: 'NY', planYear: 2026 });
+    const days = [undefined, '2026-06-30', '2026-07-01'];
+    expect(days.map((day) => on(day).subsidy.status)).toEqual([
+      'other-program',
+      'other-program',
+      'estimated',
+    ]);
+    expect(findNote(on(undefined), 'program-ends')).toBeDefined();
+  });
+
+  test('Virginia has subsidies of its own from 2027', () => {
+    const isNoted = (planYear) =>
+      findNote(ask(plans, {}, { state: 'VA', planYear }), 'state-subsidy') !== undefined;
+    expect([2026, 2027].map(isNoted)).toEqual([false, true]);
+  });
+});
+
+describe('the income limit', () => {
+  const quoteAt = (income, options) => ask(plans, { income, people: [62, 62] }, options);
+  const warn = (income, options) =>
+    quoteAt(income, options).assumptions.find(({ code }) => code.endsWith('income-limit'))?.text;
+
+  test('is given in dollars, in years that have one', () => {
+    expect([30000, 200000].map((income) => quoteAt(income).subsidy.incomeLimit)).toEqual([86560, 86560]);
+    expect(quoteAt(80000, { planYear: 2025 }).subsidy.incomeLimit).toBeUndefined();
+    expect(warn(80000, { planYear: 2025 })).toBeUndefined();
+  });
+
+  test('above it, a note has the distance and the credit at the limit', () => {
+    expect(warn(87000)).toStartWith(
+      'Your income is $440 over the limit. At $86,560, your credit would be $2,145 a month.',
+    );
+    expect([95216, 95217].map((income) => warn(income) !== undefined)).toEqual([true, false]);
+  });
+
+  test('below it, a note warns of the repayment', () => {
+    expect(warn(86000)).toMatch(/\$560 under the limit.*\$2,150 a month.*repaid in full/);
+    expect([77903, 77904].map((income) => warn(income) !== undefined)).toEqual([false, true]);
+  });
+});

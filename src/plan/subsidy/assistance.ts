@@ -1,0 +1,119 @@
+/** The help that a household gets: public programs, cost-sharing reductions and the premium tax credit. In cents. */
+
+import type { Variant } from '../id.ts';
+import { toCents } from '../money.ts';
+import type { Market } from '../rating/market.ts';
+import type { Place } from '../rating/premium.ts';
+import type { Program, QuotePerson, QuoteRequest, Subsidy } from '../types.ts';
+import { type Benchmark, findBenchmark, type NoBenchmark } from './benchmark.ts';
+import { type Basis, type Contribution, findContribution, findPovertyLine } from './contribution.ts';
+import type { Law, YearLaw } from './law.ts';
+import { guessProgram } from './programs.ts';
+import { findSilverVariant } from './variant.ts';
+
+export interface Assistance {
+  /** For each person of the request. */
+  readonly programs: readonly Program[];
+  /** Of those who need coverage, the people without a program; if there are none, all of them, at full price. */
+  readonly enrollees: readonly QuotePerson[];
+  readonly silverVariant: Variant;
+  /** What those who can get a credit would have on a policy without those who cannot, if that is another variant. */
+  readonly separateVariant?: Variant | undefined;
+  /** Undefined if the request has neither an income nor a credit. */
+  readonly credit: Credit | undefined;
+}
+
+/** The calculation, as far as it got. */
+export interface Credit {
+  readonly status: Subsidy['status'];
+  /** For a month. Undefined if it is not known. */
+  readonly amount?: number;
+  /** What the caller has supplied in place of the calculation. */
+  readonly given?: 'benchmark' | 'credit';
+  readonly basis?: Basis | undefined;
+  readonly contribution?: Contribution;
+  readonly benchmark?: Benchmark;
+  readonly noBenchmark?: NoBenchmark;
+}
+
+export const needsCoverage = (person: QuotePerson): boolean => person.needsCoverage !== false;
+
+export const isCreditEligible = (person: QuotePerson): boolean => person.isCreditEligible !== false;
+
+/** There is no help with dental and small-group plans. */
+export const isSubsidized = ({ market = 'individual', coverage = 'medical' }: QuoteRequest): boolean =>
+  market === 'individual' && coverage === 'medical';
+
+export function findAssistance(
+  request: QuoteRequest,
+  market: Market,
+  place: Place,
+  state: string,
+  law: Law,
+): Assistance {
+  const { people } = request;
+  if (!isSubsidized(request))
+    return { programs: [], enrollees: people.filter(needsCoverage), silverVariant: '01', credit: undefined };
+  const found = findBasis(request, law[market.planYear], state);
+  const basis = typeof found === 'object' ? found : undefined;
+  const day = place.day ?? `${market.planYear}-01-01`;
+  // What rules out a credit, such as an immigration status, often rules out the public programs as well.
+  const mayHaveProgram = (person: QuotePerson) => needsCoverage(person) && isCreditEligible(person);
+  const programs = people.map(
+    (person) =>
+      person.program ?? (basis && mayHaveProgram(person) ? guessProgram(person, basis, day) : 'none'),
+  );
+  const buyers = people.filter((person, index) => needsCoverage(person) && programs[index] === 'none');
+  const eligible = buyers.filter(isCreditEligible);
+  const contribution = basis && findContribution(basis.law, basis);
+
+  function findCredit(): Credit | undefined {
+    if (found === undefined && request.credit === undefined) return undefined;
+    if (buyers.length === 0) return { status: 'other-program', amount: 0, basis };
+    if (eligible.length === 0) return { status: 'not-eligible', amount: 0, basis };
+    if (request.credit !== undefined)
+      return { status: 'estimated', amount: toCents(request.credit), given: 'credit', basis };
+    if (typeof found === 'string') return { status: found };
+    if (typeof contribution !== 'object') return contribution && { status: contribution, amount: 0, basis };
+    const subtractFrom = (premium: number) => Math.max(0, premium - contribution.monthly);
+    if (request.benchmark !== undefined) {
+      const amount = subtractFrom(toCents(request.benchmark));
+      return { status: 'estimated', amount, given: 'benchmark', basis, contribution };
+    }
+    const benchmark = findBenchmark(market, place, eligible);
+    if ('reason' in benchmark) return { status: 'no-benchmark', basis, contribution, noBenchmark: benchmark };
+    return { status: 'estimated', amount: subtractFrom(benchmark.premium), basis, contribution, benchmark };
+  }
+
+  // Everyone on a policy gets the least generous variant that any of them qualifies for (45 CFR 155.305(g)(3)).
+  function findVariant(policy: readonly QuotePerson[]): Variant {
+    const qualifies = typeof contribution === 'object' && policy.every((each) => eligible.includes(each));
+    return findSilverVariant(
+      policy.every(({ isTribalMember }) => isTribalMember),
+      qualifies ? basis : undefined,
+    );
+  }
+
+  const enrollees = buyers.length > 0 ? buyers : people.filter(needsCoverage);
+  const silverVariant = findVariant(enrollees);
+  const separate = eligible.length > 0 ? findVariant(eligible) : silverVariant;
+  const separateVariant = separate === silverVariant ? undefined : separate;
+  return { programs, enrollees, silverVariant, separateVariant, credit: findCredit() };
+}
+
+function findBasis(
+  { income, people, householdSize = people.length }: QuoteRequest,
+  law: YearLaw | undefined,
+  state: string,
+): Basis | 'unknown-year' | 'unknown-state' | undefined {
+  if (income === undefined) return undefined;
+  if (law === undefined) return 'unknown-year';
+  if (law.states.medicaid[state] === undefined) return 'unknown-state';
+  return {
+    law,
+    state,
+    householdSize,
+    income: toCents(income),
+    povertyLine: findPovertyLine(law.poverty, state, householdSize),
+  };
+}
