@@ -6,6 +6,7 @@ import { defaultAccount } from '../../local/issuer/account.ts';
 import { readClaim } from '../../local/token.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
+import { checkOrg } from '../../src/routes/generated/validators.js';
 import { readWithDrugs } from '../drugs/drug-files.ts';
 import { readingOptions, toPaths, toReading } from '../import/reading.ts';
 import { toDrugTarget } from '../publish/drug-target.ts';
@@ -62,6 +63,8 @@ export const publish = defineCommand(
     );
     if (files.length === 0 && unused !== undefined)
       throw new UsageError(`--${unused} applies only to files.`);
+    const [fault] = values.org === undefined ? [] : checkOrg(values.org);
+    if (fault !== undefined) throw new UsageError(`--org ${fault.detail}.`);
     const signal = onInterrupt();
     const site = await openSite(userPath(name), signal, values.site);
 

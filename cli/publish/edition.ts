@@ -3,12 +3,13 @@
 import { rxTermsCredit } from '../../src/plan/drugs/catalog.ts';
 import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';
 import { type Contents, folderFormat, type Manifest, type MarketEntry } from '../../src/published/format.ts';
+import type { PackedPlans } from '../../src/published/packed-plans.ts';
 import { Insurers } from '../drugs/insurers.ts';
 import type { DataFiles } from './data-files.ts';
 import { DrugFiles } from './drug-files.ts';
 import { writeMarket } from './market-files.ts';
 import { writePlaces } from './place-files.ts';
-import { PlanGroups } from './plan-groups.ts';
+import { PlanGroups, packPlans } from './plan-groups.ts';
 
 export type MarketName = Pick<MarketEntry, 'state' | 'planYear'>;
 
@@ -41,12 +42,12 @@ export class Edition {
     this.#declared.set(key, { ...this.#declared.get(key), ...body, state, planYear });
   }
 
-  /** Returns the IDs of a market's plans; none unless they are declared to be all. */
-  listWholeMarket(market: MarketName): string[] {
-    if (!this.#declared.get(toKey(market))?.benchmarkPlans?.length) return [];
-    return this.#plans
-      .listGroups(market.state, market.planYear)
-      .flatMap((group) => group.map(({ objectId }) => objectId));
+  isWhole(market: MarketName): boolean {
+    return Boolean(this.#declared.get(toKey(market))?.benchmarkPlans?.length);
+  }
+
+  listPlans({ state, planYear }: MarketName): PackedPlans['plans'] {
+    return this.#plans.listGroups(state, planYear).flatMap((group) => packPlans(group).plans);
   }
 
   /** Takes a published market out, with its declarations. */

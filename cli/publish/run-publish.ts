@@ -36,14 +36,11 @@ export async function runPublish(
     );
     return 1;
   }
-  // A damaged market can be replaced.
   const doubts =
-    removesMissing || site.previous === undefined
-      ? []
-      : await findVanishing(edition, site.previous).catch(() => []);
+    removesMissing || site.previous === undefined ? [] : await findVanishing(edition, site.previous);
   if (doubts.length > 0) {
     console.error(
-      `Nothing was published, because the files may be only an extract. They have ${doubts.join('; ')}. To remove what they lack, add --remove-missing.`,
+      `Nothing was published, because these plans may be only a part of the market. They have ${doubts.join('; ')}. To remove what they lack, add --remove-missing.`,
     );
     return 1;
   }

@@ -37,7 +37,7 @@ export interface Site {
  */
 export async function openSite(folder: string, signal: AbortSignal, configPath?: string): Promise<Site> {
   const config = configPath === undefined ? undefined : await readSiteConfig(userPath(configPath));
-  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
+  if (existsSync(folder) && !statSync(folder).isDirectory())
     throw new CliError(`${folder} is not a folder. Name the folder to write first, and then the files.`);
   const target = toFolder(folder, signal);
   const files = new DataFiles(target);

@@ -50,7 +50,8 @@ export async function openMarkets(source: string | URL): Promise<Markets> {
     date: markets.folder.manifest.date,
     quote: (request) => toAnswer(createQuote(markets, toBody(request))),
     groupQuote: (request) => toAnswer(createGroupQuote(markets, toBody(request))),
-    positions({ state = '', planYear = '', ...query }) {
+    positions(request) {
+      const { state = '', planYear = '', ...query } = { ...request };
       return toAnswer(
         listPositions(markets, { state: String(state), planYear: String(planYear) }, toQuery(query)),
       );

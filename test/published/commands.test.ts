@@ -46,7 +46,9 @@ test('CMS files are a whole market, and a part of them cannot replace it', async
 test('files without one of the published insurers change nothing until that is confirmed', async () => {
   const { folder, names } = withFiles(makeMarketFiles([400, 450]));
   const ofSameInsurer = (plan) => JSON.parse(JSON.stringify(plan).replaceAll('11111', '99901'));
-  await publish(join(folder, 'site'), [ofSameInsurer(makePlan(1, 400)), makePlan(2, 300), makePlan(3, 310)]);
+  const plans = [ofSameInsurer(makePlan(1, 400)), makePlan(2, 300), makePlan(3, 310)];
+  const benchmarkPlans = [{ kind: 'silver', objectIds: plans.map(({ objectId }) => objectId) }];
+  await publish(join(folder, 'site'), plans, [{ state: 'TX', planYear: 2027, benchmarkPlans }]);
   expect(await planbase(folder, ['publish', 'site', ...names])).toMatchObject({
     code: 1,
     errors: has('no plans of insurer 11111 for TX 2027'),
@@ -54,6 +56,21 @@ test('files without one of the published insurers change nothing until that is c
   expect((await quote(folder)).total).toBe(3);
   expect((await planbase(folder, ['publish', 'site', ...names, '--remove-missing'])).code).toBe(0);
   expect((await quote(folder)).total).toBe(2);
+});
+
+test('neither the examples nor files without their benefits replace a whole market', async () => {
+  const { folder, names } = withFiles({ ...makeMarketFiles([400, 450]), 'benefits.csv': benefits });
+  await planbase(folder, ['publish', 'site', ...names]);
+  const before = readAll(join(folder, 'site'));
+  for (const [args, part] of [
+    [['--examples'], 'plans'],
+    [names.filter((name) => name !== 'benefits.csv'), 'benefits'],
+  ])
+    expect(await planbase(folder, ['publish', 'site', ...args])).toMatchObject({
+      code: 1,
+      errors: has(`no ${part} of insurer 99901`),
+    });
+  expect(readAll(join(folder, 'site'))).toEqual(before);
 });
 
 test('an unreadable rate is named with its place, and with --strict nothing is published', async () => {
