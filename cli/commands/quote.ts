@@ -3,7 +3,7 @@ import { onInterrupt, unlessAborted } from '../../local/interrupt.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import type { Quote } from '../../src/plan/types.ts';
-import { addDrugs } from '../quote/drugs.ts';
+import { addDrugs, noteLeftOutDrugs } from '../quote/drugs.ts';
 import { describeQuote } from '../quote/print.ts';
 import { explainRefusal, fromOption, openQuoterOrExamples } from '../quote/quoter.ts';
 import { householdOptions, readRequest, toRequest } from '../quote/request.ts';
@@ -64,7 +64,9 @@ export const quote = defineCommand(
       );
       throw new CliError(`The household was not quoted: ${reason}`);
     }
-    if (!json) console.log(describeQuote((await response.json()) as Quote, quoter.origin).join('\n'));
+    const answer = (await response.json()) as Quote;
+    if (!json) console.log(describeQuote(answer, quoter.origin).join('\n'));
+    for (const line of noteLeftOutDrugs(values.drug, answer)) console.error(line);
     return 0;
   },
 );

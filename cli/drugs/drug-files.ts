@@ -11,6 +11,9 @@ import { findRxTermsDelimiter, type NamesFile } from './rxterms.ts';
 const beginningBytes = 4_096;
 const drugsJson = /^\s*\[\s*\{\s*"(?:rxnorm_id|drug_name|plans)"\s*:|^\s*\[\s*\{[^{}]*"rxnorm_id"\s*:/;
 
+/** An HTML page, or a list that ends before its first property. */
+const failedDownload = /^(?:<|\[[\s{]*(?:"\w*"?)?$)/;
+
 /** Reads the files of plans first, because drug lists are kept only for known plans. Returns the exit code. */
 export async function readWithDrugs<Target extends DrugTarget>(
   paths: readonly string[],
@@ -34,17 +37,24 @@ export async function sortFiles(
 ): Promise<{ readonly drugs: DrugSource | undefined; readonly others: string[] }> {
   const lists: ListFile[] = [];
   const names: NamesFile[] = [];
-  const others: string[] = [];
+  let others: string[] = [];
+  const failed = new Map<string, ListFile>();
   for (const path of paths) {
     const before = lists.length + names.length;
     for (const file of await listContents(path)) {
       const beginning = await readBeginning(file.read());
       if (drugsJson.test(beginning) && /"(?:rxnorm_id|drug_name|drug_tier)"/.test(beginning))
         lists.push(file);
+      else if (file.size === 0 || failedDownload.test(beginning.trim())) failed.set(path, file);
       // Besides the release, its archive has a file of the same columns with all that were ever retired.
       else if (findRxTermsDelimiter(beginning) && !/\/[^/]*archive[^/]*$/i.test(file.name)) names.push(file);
     }
     if (lists.length + names.length === before) others.push(path);
+  }
+  // Beside drug lists, such a file may be the other half of one. Reading it fails, which keeps the earlier lists.
+  if (lists.length > 0) {
+    lists.push(...failed.values());
+    others = others.filter((path) => !failed.has(path));
   }
   if (names.length > 1)
     throw new ExplainedError(

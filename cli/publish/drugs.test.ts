@@ -100,3 +100,13 @@ test.each([
   const { code, errors } = await ask(drug);
   expect([code > 0, errors]).toEqual([true, expect.stringContaining(text)]);
 });
+
+test.each(['', '<html>Not found</html>', '[{"rxn'])(
+  'a file with %j beside a drug list may be its other half, so no list changes',
+  async (text) => {
+    const before = (await quote(brand)).coverage;
+    const { code, errors } = await publish({ 'a.json': toDrugsJson([1], [first]), 'b.json': text });
+    expect([code, errors]).toEqual([1, expect.stringContaining('b.json')]);
+    expect((await quote(brand)).coverage).toEqual(before);
+  },
+);

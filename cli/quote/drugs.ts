@@ -6,7 +6,14 @@ import { toDollars } from '../../src/plan/care/cost-sharing.ts';
 import { nameProduct } from '../../src/plan/drugs/catalog.ts';
 import { listRestrictions, nameDrug } from '../../src/plan/drugs/notes.ts';
 import { openSearch } from '../../src/plan/drugs/search.ts';
-import type { DrugNames, Prescription, QuotedDrug, QuoteItem, QuotePerson } from '../../src/plan/types.ts';
+import type {
+  DrugNames,
+  Prescription,
+  Quote,
+  QuotedDrug,
+  QuoteItem,
+  QuotePerson,
+} from '../../src/plan/types.ts';
 import { readAmount } from '../../src/plan-files/sheets/cells.ts';
 import { explainRefusal, type Quoter } from './quoter.ts';
 import { toInteger } from './request.ts';
@@ -30,7 +37,20 @@ export async function addDrugs<Request extends { readonly people: readonly Quote
       .filter((each) => each.person === at + 1)
       .map(({ name, amounts }) => ({ rxcui: isCode(name) ? name : findCode(name, search), ...amounts })),
   }));
+  if (people.some(({ drugs }) => new Set(drugs.map(({ rxcui }) => rxcui)).size < drugs.length))
+    throw new UsageError('--drug names the same drug twice for one person. For more fills, add +fills=N.');
   return { ...request, people, sort: 'yearlyCost' };
+}
+
+/** Says whose drugs no plan shows. */
+export function noteLeftOutDrugs(options: readonly string[], { people }: Quote): string[] {
+  const takers = new Set(options.map((text) => readOption(text, people.length).person));
+  return [...takers]
+    .filter((person) => !people[person - 1]?.isQuoted)
+    .map(
+      (person) =>
+        `The drugs of person ${person} are left out, because that person needs no coverage or probably has a public program.`,
+    );
 }
 
 function readOption(text: string, peopleCount: number) {
