@@ -26,8 +26,21 @@ function checkBlank(row: CensusRow, column: string): void {
     row.refuse(column, 'is empty, which may mean no: write Yes or No');
 }
 
+/** People note things after a name, as in `Ben Birch (termed)`. */
+function checkName(row: CensusRow): void {
+  const mayBeRelative = row.table.purpose !== 'book' && !row.table.named.has('relationship');
+  for (const column of ['name', 'firstName', 'lastName']) {
+    const [, remark = ''] = /(?: [-–] |[(*[])(\w+)\W*$/.exec(row.cells.text(column)) ?? [];
+    if (/^(?:terminated|termed|inactive|waived|declined)$/i.test(remark))
+      row.refuse(column, 'has a status: move it to a column "Status"');
+    else if (mayBeRelative && /^(?:spouse|wife|husband|child|son|daughter|dependent)$/i.test(remark))
+      row.refuse(column, 'has a relationship: move it to a column "Relationship"');
+  }
+}
+
 /** Returns the reason if someone is not offered coverage on the effective date. */
 export function findDeparture(row: CensusRow): string | undefined {
+  checkName(row);
   const [active, inactive] = [readAll(row, 'active', readYesNo), readAll(row, 'inactive', readYesNo)];
   const statuses = readAll(row, 'status', readStatus);
   const stated =
@@ -42,6 +55,17 @@ export function findDeparture(row: CensusRow): string | undefined {
     const [first, second = first] = readDays(text, latest);
     return first !== undefined && second !== undefined && first < day === second < day ? first : undefined;
   };
+  // Hire dates matter too seldom for an unreadable one to be a problem.
+  const starts = [...row.table.named].filter(
+    ([name]) => name.startsWith('startDate') && !row.cells.isBlank(name),
+  );
+  const [first] = starts;
+  if (
+    first !== undefined &&
+    row.table.purpose !== 'book' &&
+    starts.every(([name]) => (readDate(row.cells.text(name)) ?? '') > day)
+  )
+    return `${first[1].header} is "${row.cells.text(first[0])}", after the effective date`;
   const isBack = (end: string) =>
     readAll(row, 'startDate', readDate).some(({ value = '' }) => value > end && value <= day);
   const end = readAll(row, 'endDate', readDate).find(({ value = day }) => value < day && !isBack(value));

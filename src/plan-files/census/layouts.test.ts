@@ -283,3 +283,29 @@ test('reads a file that Excel saved in Windows-1252', async () => {
   const file = new File([Buffer.from('Name,Age,Title\nJos\xe9,40,Partner\n', 'latin1')], 'c.csv');
   expect((await readCensus(file, 'small-group', '2027-01-01')).employees[0].name).toBe('José');
 });
+
+test.each([
+  ['Initial Election', ['Enrolled', 'Waived', 'Enrolled']],
+  ['Broker Notes', ['', 'Terminated', '']],
+])('a harmless word in %s does not excuse its values', async (header, cells) => {
+  expect(await ask(withColumn(header, ...cells))).toEqual([expect.stringContaining(header)]);
+});
+
+test('a column of beneficiaries that includes the employee holds relationships', async () => {
+  expect(await summarize(withColumn('Beneficiary Type', 'Employee', 'Spouse', 'Child'))).toBe('30 31s 32d');
+});
+
+test('a second income is not offered the place of the first', async () => {
+  expect(await ask(withColumn('Spouse Income', 1000, 2000, 3000), 'ichra')).toEqual([
+    'Spouse Income=undefined',
+  ]);
+});
+
+test('a status or relationship after a name is named, but a surname is not', async () => {
+  const read = await summarize('Name,Age\nAna Smith-Child,40\nBen - TERMINATED,50\nCy (spouse),30');
+  expect(read).toMatch(/^40\b.*has a status.*has a relationship/);
+});
+
+test('someone who is hired after the effective date is left out', async () => {
+  expect(await summarize('Age,Hire Date\n40,1/1/2027\n50,3/15/2027\n30,soon')).toBe('40, Not eligible, 30');
+});

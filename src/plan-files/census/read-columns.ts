@@ -75,7 +75,7 @@ export function readColumns(
   }
   for (const column of columns) {
     const finding = judge(column);
-    if (finding !== undefined) column.question = toQuestion(column, finding);
+    if (finding !== undefined) column.question = toQuestion(column, finding, taken, known);
   }
   return columns;
 }
@@ -141,15 +141,20 @@ function findDoubt(
 
 function adaptToBook(columns: readonly ReadColumn[], cutoff: string): void {
   const hasRelationships = columns.some(({ name }) => name === 'relationship');
-  const lastYear = new RegExp(`current|${cutoff.slice(0, 4)}`, 'i');
   const hasBirths = columns.some(({ name }) => name === 'birth');
   for (const column of columns) {
     // Without relationships, no row is a dependent's own, so `Dependent ages` belongs to the client's.
     if (!hasRelationships) column.name = column.name?.replace(/^dependent\./, 'dependent1.');
-    if (column.name !== 'age' || column.isCorrected || hasBirths || !lastYear.test(column.header)) continue;
-    const text = `"${column.header}" may hold the ages of ${cutoff.slice(0, 4)}, but those on January 1 of the new year are needed.`;
-    column.question = { text, suggestion: toLabel('age') };
+    if (column.name !== 'age' || column.isCorrected || hasBirths) continue;
+    const text = doubtYear(column, cutoff);
+    if (text !== undefined) column.question = { text, suggestion: toLabel('age') };
   }
+}
+
+function doubtYear({ header }: ReadColumn, cutoff: string): string | undefined {
+  const lastYear = cutoff.slice(0, 4);
+  if (!/current/i.test(header) && !header.includes(lastYear)) return undefined;
+  return `"${header}" may hold the ages of ${lastYear}, but those on January 1 of the new year are needed.`;
 }
 
 /** Of two columns with one meaning, the lower rank gets it. */
@@ -176,9 +181,17 @@ function toKnown(taken: ReadonlyMap<string, ReadColumn>, purpose: Purpose, cutof
   };
 }
 
-function toQuestion({ header }: ReadColumn, { holds, column }: Finding): ReviewedColumn['question'] {
-  return {
-    text: `The column "${header}" is not understood. It seems to hold ${holds}, which could change the result.`,
-    suggestion: column && toLabel(column),
-  };
+function toQuestion(
+  asked: ReadColumn,
+  { holds, column }: Finding,
+  taken: ReadonlyMap<string, ReadColumn>,
+  { purpose, cutoff }: Known,
+): ReviewedColumn['question'] {
+  const text = `The column "${asked.header}" is not understood. It seems to hold ${holds}, which could change the result.`;
+  // Giving it that meaning would replace the first amount, not add to it.
+  const pay = column === 'pay' ? taken.get('pay') : undefined;
+  if (pay !== undefined)
+    return { text: `${text} If it counts, add it to "${pay.header}" in the file.`, suggestion: undefined };
+  const doubt = purpose === 'book' && column === 'age' ? doubtYear(asked, cutoff) : undefined;
+  return { text: doubt ?? text, suggestion: column && toLabel(column) };
 }

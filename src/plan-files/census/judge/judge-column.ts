@@ -20,6 +20,13 @@ const descriptive =
 const decisive = /status|\bend|\bterm|elig|cover|enrol|waiv|\btier|relation|\b(?:pay|rate|salary|wage)/;
 const otherBenefit = /dental|vision|\blife\b|401|\b(?:std|ltd|fsa|hsa)\b/;
 
+/** Whether values say who is covered so plainly that a harmless word in their header cannot excuse them. */
+const contradictHeader = (values: readonly string[]): boolean =>
+  values.some((text) => /^(?:terminated|termed|waived)$/i.test(text)) ||
+  [/^(?:employee|subscriber)$/i, /^(?:spouse|child)$/i].every((word) =>
+    values.some((text) => word.test(text)),
+  );
+
 const judgePlans: Judge = ({ purpose, has, values }) => {
   if (purpose !== 'book' || !most(values, (text) => findHiosId(text) !== undefined)) return undefined;
   return has('plan') ? 'harmless' : { holds: 'plan IDs', column: 'plan' };
@@ -59,7 +66,8 @@ export function judgeColumn(
     .trim();
   const cells = texts.map((text) => (saysNothing(text) ? '' : text));
   const values = [...new Set(cells)].filter((text) => text !== '');
-  if (values.length === 0 || others.test(header) || personal.test(header)) return undefined;
+  if (values.length === 0) return undefined;
+  if ((others.test(header) || personal.test(header)) && !contradictHeader(values)) return undefined;
   if (otherBenefit.test(header) && !/medical|health/.test(header) && known.has('coverage')) return undefined;
   if (/reason/.test(header) && (known.has('endDate') || known.has('status')) && /term|separ/.test(header))
     return undefined;
