@@ -84,6 +84,7 @@ async function runToFailpoint(planbase: Planbase, { step, role, before, after }:
     if (hasEnded) expect(await victim.exited).toBeUndefined();
     return { victim, journal };
   } catch (error) {
+    console.error(`The last lines of the ${role}:`, victim.log().slice(-20));
     // Otherwise, the next case would run with this process.
     victim.signal('SIGKILL');
     throw error;
