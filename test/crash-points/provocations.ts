@@ -165,10 +165,16 @@ function findPlan(journal: readonly Entry[]): string {
   return existing.plan;
 }
 
-/** Adds a document that belongs to no plan, with a routing that no plan can have. */
+/**
+ * Adds documents that belong to no plan, with a routing that no plan can have. One that arrives in the middle of a check
+ * can be found by the checksums and repaired instead, so there are several, some checks apart.
+ */
 export async function addForeignDocument({ names }: Planbase): Promise<void> {
   const source = { relation: 'plan', revision: 1 };
-  await writeDocument(names.plans, { id: unique(), routing: `nobody\u0007${unique()}`, source });
+  for (let count = 0; count < 4; count++) {
+    await writeDocument(names.plans, { id: unique(), routing: `nobody\u0007${unique()}`, source });
+    await Bun.sleep(1_300);
+  }
 }
 
 async function put(index: string, plan: string, version: number): Promise<void> {
