@@ -127,11 +127,11 @@ test('filters by level, type, feature and deductible', async () => {
   await heading('9 plans').waitFor();
 });
 
-test('finds services by everyday words, and sends a drug to the drug list', async () => {
+test('finds services by everyday words, and sends a drug to the search for drugs', async () => {
   await button('My care and drugs').click();
   const field = page.getByLabel('Show what a service');
   await field.fill('Ozempic');
-  await page.getByText('Each plan’s drug list').waitFor();
+  await page.getByText('To check a particular drug').waitFor();
   await field.fill('therapist');
   await field.press('Enter');
   await offer('Bayou Lantern Silver').getByText('Mental health visit: $4 copay').waitFor();
