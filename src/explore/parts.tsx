@@ -1,7 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { ChangeLine } from '../plan/document/describe.ts';
-import { parseObjectId } from '../plan/id.ts';
 import type { QuoteItem } from '../plan/types.ts';
 import type { Loading } from './api.ts';
 import { type Text, t } from './language/language.ts';
@@ -84,9 +83,6 @@ export function useTitle(title: string): void {
 }
 
 const levels = ['bronze', 'silver', 'gold', 'platinum'];
-
-/** Returns the id that a plan has at its insurer. */
-export const toShownId = (objectId: string): string => parseObjectId(objectId)?.id ?? objectId;
 
 /** A metal level by its name, a number of bars and a color, and the variant unless it is the usual one. */
 export function Metal(given: { readonly level: string | undefined; readonly variant?: string | undefined }) {

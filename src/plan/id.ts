@@ -19,6 +19,9 @@ export function parseObjectId(objectId: string): PlanId | undefined {
   return org === undefined || id === undefined ? undefined : { org, id, planYear: Number(planYear) };
 }
 
+/** Returns the id that a plan has at its insurer. */
+export const toShownId = (objectId: string): string => parseObjectId(objectId)?.id ?? objectId;
+
 /** Returns the HIOS ID of the insurer, with which the ID of a plan from CMS files begins. */
 export const findInsurerId = (objectId: string): string => parseObjectId(objectId)?.id.slice(0, 5) ?? '';
 

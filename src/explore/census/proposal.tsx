@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { type Price, toDollars, toPrice } from '../../plan/care/cost-sharing.ts';
 import { toServiceName } from '../../plan/care/service-words.ts';
+import { toShownId } from '../../plan/id.ts';
 import type { GroupQuoteItem } from '../../plan/types.ts';
 import type { CensusEmployee } from '../../plan-files/census/read-census.ts';
 import {
@@ -16,7 +17,7 @@ import {
 import { Facts } from '../compare/facts.tsx';
 import { NameField, RememberName, readPrintout } from '../compare/print-form.tsx';
 import { SbcLinks } from '../compare/sbc-links.tsx';
-import { toCount, toPremium, toShownId } from '../parts.tsx';
+import { toCount, toPremium } from '../parts.tsx';
 import { listTerms } from '../plan/terms.ts';
 import { showAmount } from '../spreadsheet/table.tsx';
 

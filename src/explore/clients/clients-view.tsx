@@ -1,10 +1,11 @@
 import { useState } from 'preact/hooks';
 import { toWords } from '../../plan/care/benefits.ts';
 import { toMoney } from '../../plan/care/cost-sharing.ts';
+import { toShownId } from '../../plan/id.ts';
 import { DownloadButton } from '../files/download.tsx';
 import { hasPlace, readShopper } from '../finder/shopper.ts';
 import { navigate, toQuery } from '../location.ts';
-import { toCount, toShownId, useTitle } from '../parts.tsx';
+import { toCount, useTitle } from '../parts.tsx';
 import { type Column, Table } from '../spreadsheet/table.tsx';
 import {
   deleteAllClients,

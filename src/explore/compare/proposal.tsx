@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { isDrugNote } from '../../plan/drugs/notes.ts';
-import { nameIssuer } from '../../plan/id.ts';
+import { nameIssuer, toShownId } from '../../plan/id.ts';
 import { findKind } from '../../plan/kind.ts';
 import type { Renewal } from '../../plan/types.ts';
 import { listDrugChanges } from '../drugs/words.ts';
@@ -10,7 +10,7 @@ import type { Offer } from '../finder/quotes.ts';
 import { readShopper, type Shopper } from '../finder/shopper.ts';
 import { describeShopper } from '../finder/summary.ts';
 import { say, t, toServiceName } from '../language/language.ts';
-import { Metal, toPremium, toShownId } from '../parts.tsx';
+import { Metal, toPremium } from '../parts.tsx';
 import { Facts } from './facts.tsx';
 import type { Printout } from './print-form.tsx';
 import { type Cell, type Compared, type Comparison, findNewestQuote, listCaveats } from './rows.ts';

@@ -1,8 +1,8 @@
-import { splitVariant } from '../../plan/id.ts';
+import { splitVariant, toShownId } from '../../plan/id.ts';
 import { findKind } from '../../plan/kind.ts';
 import type { Plan } from '../../plan/types.ts';
 import { say, t } from '../language/language.ts';
-import { OutLink, toShownId } from '../parts.tsx';
+import { OutLink } from '../parts.tsx';
 import { site, siteName } from '../site/current.ts';
 import { findExchange } from './exchanges.ts';
 

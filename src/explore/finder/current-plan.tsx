@@ -1,10 +1,11 @@
 import { useState } from 'preact/hooks';
 import { toWords } from '../../plan/care/benefits.ts';
+import { toShownId } from '../../plan/id.ts';
 import type { Quote } from '../../plan/types.ts';
 import { useLoaded } from '../api.ts';
 import { t } from '../language/language.ts';
 import { navigate, toHref } from '../location.ts';
-import { Loaded, toShownId } from '../parts.tsx';
+import { Loaded } from '../parts.tsx';
 import { closeSheet, openSheet, Sheet } from '../sheet.tsx';
 import { postQuote, toRequest } from './quotes.ts';
 

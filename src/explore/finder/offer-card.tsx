@@ -1,13 +1,14 @@
 import type { ComponentChildren } from 'preact';
 import type { Price } from '../../plan/care/cost-sharing.ts';
 import { isDrugNote } from '../../plan/drugs/notes.ts';
+import { toShownId } from '../../plan/id.ts';
 import type { Quote, QuoteItem } from '../../plan/types.ts';
 import { CompareBox, CompareLink } from '../compare/compared.tsx';
 import { PlanDrugs } from '../drugs/plan-drugs.tsx';
 import { ExplainedMetal, PlanType, Term, toPriceTerm } from '../glossary.tsx';
 import { say, t, toServiceName } from '../language/language.ts';
 import { toHref } from '../location.ts';
-import { Link, toPremium, toShownId } from '../parts.tsx';
+import { Link, toPremium } from '../parts.tsx';
 import { listTerms } from '../plan/terms.ts';
 import { openSheet } from '../sheet.tsx';
 import { type Figure, isBeforeCredit, listCardFigures } from './figures.ts';

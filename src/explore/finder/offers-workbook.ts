@@ -1,12 +1,12 @@
 /** The finder's list as a workbook: the same filters, order and amounts, and all pages. */
 
 import { isDrugNote } from '../../plan/drugs/notes.ts';
+import { toShownId } from '../../plan/id.ts';
 import type { Quote, QuoteItem } from '../../plan/types.ts';
 import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../../plan-files/sheets/sheet.ts';
 import { describeCoverage, describeDrugList, listDrugTerms, nameOwnDrug } from '../drugs/words.ts';
 import { countPlans, say, t, toServiceName } from '../language/language.ts';
 import { toLevelName, toVariantLabel } from '../language/levels.ts';
-import { toShownId } from '../parts.tsx';
 import { listTerms } from '../plan/terms.ts';
 import { listOfferFigures } from './figures.ts';
 import { describeFictional, listAssumptions } from './notes.tsx';

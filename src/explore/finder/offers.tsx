@@ -1,10 +1,11 @@
+import { toShownId } from '../../plan/id.ts';
 import type { Quote } from '../../plan/types.ts';
 import { findExchange } from '../enroll/exchanges.ts';
 import { DownloadButton } from '../files/download.tsx';
 import { SortBy } from '../filters.tsx';
 import { countPlans, say, type Text, t } from '../language/language.ts';
 import { navigate, readPage, toHref } from '../location.ts';
-import { Link, OutLink, toShownId } from '../parts.tsx';
+import { Link, OutLink } from '../parts.tsx';
 import { openSheet } from '../sheet.tsx';
 import { MyCare } from './my-care.tsx';
 import { OfferCard } from './offer-card.tsx';

@@ -1,4 +1,4 @@
-import { nameIssuer, toPriorYearId } from '../../plan/id.ts';
+import { nameIssuer, toPriorYearId, toShownId } from '../../plan/id.ts';
 import { findKind } from '../../plan/kind.ts';
 import { listPlans, useLoaded } from '../api.ts';
 import { maxCompared } from '../compare/compared.tsx';
@@ -12,7 +12,7 @@ import { Figures, listTraits } from '../finder/offer-card.tsx';
 import { findOffer, isQuoted, type Offer, readShopperPlan, toRequest } from '../finder/quotes.ts';
 import { ExplainedMetal, PlanType } from '../glossary.tsx';
 import { t } from '../language/language.ts';
-import { DocumentLinks, Link, Loaded, toShownId, useTitle } from '../parts.tsx';
+import { DocumentLinks, Link, Loaded, useTitle } from '../parts.tsx';
 import { readToken } from '../session.ts';
 import { readStored } from './edit-price.tsx';
 import { History } from './history.tsx';

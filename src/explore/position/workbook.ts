@@ -1,3 +1,4 @@
+import { toShownId } from '../../plan/id.ts';
 import type { MarketPositions } from '../../plan/types.ts';
 import {
   type Facts,
@@ -6,7 +7,7 @@ import {
   toAboutSheet,
   toSheet,
 } from '../../plan-files/sheets/sheet.ts';
-import { toPremium, toShownId } from '../parts.tsx';
+import { toPremium } from '../parts.tsx';
 import { describeGap, describeReach, nameOf, type Row } from './rows.ts';
 
 /** How to read the columns. The page shows the same below its table. */

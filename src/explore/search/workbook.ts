@@ -1,10 +1,12 @@
 /** The search of all plans as a workbook: the same filters, order and columns, and all pages. */
+
 import { toPrice } from '../../plan/care/cost-sharing.ts';
+import { toShownId } from '../../plan/id.ts';
 import { findKind } from '../../plan/kind.ts';
 import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../../plan-files/sheets/sheet.ts';
 import { listPlans, type PlanSummary } from '../api.ts';
 import { toVariantLabel } from '../language/levels.ts';
-import { toCount, toShownId } from '../parts.tsx';
+import { toCount } from '../parts.tsx';
 import { nameService, selectServices } from './plans.tsx';
 import { listFilters, listSorts, readSearch, readSort, readWords } from './search.ts';
 

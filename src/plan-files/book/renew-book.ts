@@ -1,5 +1,5 @@
 /** Asks for each client's renewal, as the plan finder does for one. No premium is calculated here. */
-import { parseObjectId, splitVariant, toObjectId } from '../../plan/id.ts';
+import { parseObjectId, splitVariant, toObjectId, toShownId } from '../../plan/id.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
 import type { Quote, QuoteRequest, Renewal } from '../../plan/types.ts';
 import type { Book, Client, Household } from './read-book.ts';
@@ -49,7 +49,7 @@ export async function renewBook(
       limit: 0,
     });
     if ('refusal' in answer) return answer;
-    for (const plan of answer.previousPlans ?? []) plans.set(toPlanId(plan.objectId).toLowerCase(), plan);
+    for (const plan of answer.previousPlans ?? []) plans.set(toShownId(plan.objectId).toLowerCase(), plan);
     const missing = `"${id}" is not among the stored ${planYear - 1} health plans in ${answer.countyName}.`;
     return plans.get(key) ?? { refusal: missing };
   }
@@ -58,7 +58,7 @@ export async function renewBook(
     const { household, problems, row } = client;
     const fail = (reason?: string) => ({ client, problems: [`${file} row ${row}: ${reason}`] });
     if (household === undefined) return { client, problems };
-    const { standardId, variant } = splitVariant(toPlanId(client.planId));
+    const { standardId, variant } = splitVariant(toShownId(client.planId));
     const plan = await findPlan(household, standardId);
     if (plan === undefined || 'refusal' in plan) return fail(plan?.refusal);
     const request: QuoteRequest = {
@@ -99,8 +99,6 @@ function toRuns(clients: readonly Client[]): Client[][] {
     sorted.slice(at * runLength, (at + 1) * runLength),
   );
 }
-
-export const toPlanId = (objectId: string): string => parseObjectId(objectId)?.id ?? objectId;
 
 function addVariant(objectId: string, variant: string | undefined): string {
   const parts = parseObjectId(objectId);

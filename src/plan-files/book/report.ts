@@ -1,10 +1,10 @@
 /** A book's renewals in words, and as the sheets of a workbook. */
 import { toMoney } from '../../plan/care/cost-sharing.ts';
-import { splitVariant, variantLabels } from '../../plan/id.ts';
+import { splitVariant, toShownId, variantLabels } from '../../plan/id.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
 import { describeLeftOut, listReadings } from '../census/review.ts';
 import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../sheets/sheet.ts';
-import { findIncrease, type Renewals, type Renewed, toPlanId } from './renew-book.ts';
+import { findIncrease, type Renewals, type Renewed } from './renew-book.ts';
 
 /** Less than this may have been meant for a month. */
 const lowIncome = 10_000;
@@ -12,7 +12,7 @@ const lowIncome = 10_000;
 /** Such as `Silver 94 to Silver 87`; undefined if the variant stays. */
 export function describeVariantChange({ quote }: Renewed): string | undefined {
   const [before, now] = [quote?.renewal.previous.objectId, quote?.renewal.objectId].map(
-    (objectId = '') => splitVariant(toPlanId(objectId)).variant,
+    (objectId = '') => splitVariant(toShownId(objectId)).variant,
   );
   return before && now && before !== now ? `${variantLabels[before]} to ${variantLabels[now]}` : undefined;
 }
@@ -113,7 +113,7 @@ export function listNotes({ book, rows }: Renewals): string[] {
 function listColumns(planYear: number): ItemColumn<Renewed>[] {
   const money = (title: string, value: (row: Renewed) => number | undefined) =>
     ({ title, format: 'money', value }) as const;
-  const toId = (objectId: string | undefined) => objectId && toPlanId(objectId);
+  const toId = (objectId: string | undefined) => objectId && toShownId(objectId);
   const toShare = (row: Renewed) => {
     const [increase, before] = [findIncrease(row), row.quote?.renewal.previous.netPremium];
     return increase === undefined || !before ? undefined : Math.round((10_000 * increase) / before) / 10_000;

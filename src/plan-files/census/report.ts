@@ -1,7 +1,7 @@
 /** A group quote with the names of its census, as the sheets of a workbook. */
 import { groupBy } from '../../lib/group-by.ts';
 import { toMoney } from '../../plan/care/cost-sharing.ts';
-import { parseObjectId } from '../../plan/id.ts';
+import { toShownId } from '../../plan/id.ts';
 import type { GroupQuote, GroupQuoteItem } from '../../plan/types.ts';
 import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../sheets/sheet.ts';
 import type { Census, CensusEmployee } from './read-census.ts';
@@ -100,7 +100,6 @@ export function describeTier({ facts }: CensusEmployee): string | undefined {
 export const listAges = ({ facts }: CensusEmployee): string | undefined =>
   facts?.people?.map(({ age, usesTobacco }) => `${age}${usesTobacco ? ' (tobacco)' : ''}`).join(', ');
 
-const toPlanId = (objectId: string): string => parseObjectId(objectId)?.id ?? objectId;
 const toYesNo = (value: boolean | undefined) => (value === undefined ? undefined : value ? 'Yes' : 'No');
 
 function money<Item>(title: string, value: (item: Item) => number | undefined): ItemColumn<Item> {
@@ -131,7 +130,7 @@ const costColumns: readonly ItemColumn<Pick<GroupQuoteItem, 'premium' | 'employe
 
 const planColumns: readonly ItemColumn<GroupQuoteItem>[] = [
   { title: 'Plan', value: ({ planName }) => planName },
-  { title: 'Plan ID', value: ({ objectId }) => toPlanId(objectId) },
+  { title: 'Plan ID', value: ({ objectId }) => toShownId(objectId) },
   { title: 'Insurer', value: ({ issuer }) => issuer },
   { title: 'Metal level', value: ({ metalLevel }) => metalLevel },
   { title: 'Plan type', value: ({ planType }) => planType },
@@ -159,7 +158,7 @@ const ichraColumns: readonly ItemColumn<Line>[] = [
   { title: 'Affordable', value: ({ result }) => toYesNo(result?.isAffordable) },
   money('Minimum allowance', ({ result }) => result?.minimumAllowance),
   { title: 'Lowest silver plan', value: ({ result }) => result?.plan?.planName },
-  { title: 'Plan ID', value: ({ result }) => result?.plan && toPlanId(result.plan.objectId) },
+  { title: 'Plan ID', value: ({ result }) => result?.plan && toShownId(result.plan.objectId) },
   leftOutColumn,
 ];
 
@@ -179,7 +178,7 @@ function toPlanSheets(report: Report): Sheet[] {
   );
   const shareColumns: ItemColumn<(typeof shares)[number]>[] = [
     { title: 'Plan', value: ({ plan }) => plan.planName },
-    { title: 'Plan ID', value: ({ plan }) => toPlanId(plan.objectId) },
+    { title: 'Plan ID', value: ({ plan }) => toShownId(plan.objectId) },
     ...familyColumns,
     ...costColumns,
   ];

@@ -1,6 +1,6 @@
 /** Which plan follows which from one year to the next, according to the Plan ID Crosswalk of CMS. */
 import { groupBy } from '../../lib/group-by.ts';
-import { parseObjectId } from '../id.ts';
+import { toShownId } from '../id.ts';
 import type { Place } from '../rating/premium.ts';
 import type { PlanCard } from '../rating/rate-card.ts';
 import type { MarketDeclaration } from '../types.ts';
@@ -14,7 +14,7 @@ export const toCrosswalk = (rows: readonly Row[] = []): Crosswalk => groupBy(row
 
 /** Returns the id that a plan has in all its variants and years, such as `99901TX0010003`. */
 export function toPlanId({ objectId, kind }: Pick<PlanCard, 'objectId' | 'kind'>): string {
-  return kind.variant === undefined ? (parseObjectId(objectId)?.id ?? objectId) : kind.standardId;
+  return kind.variant === undefined ? toShownId(objectId) : kind.standardId;
 }
 
 export type Successor = {
