@@ -1,5 +1,6 @@
 import type { Ajv2020 } from 'ajv/dist/2020.js';
 import standaloneCode from 'ajv/dist/standalone/index.js';
+import { appendInPlace, shortenErrors, skipCounting } from './rewrite.ts';
 
 /**
  * Returns the compiled schemas as one module without imports. Ajv's output calls `require`, so it is bundled with its
@@ -22,24 +23,14 @@ export async function bundle(
       (name) => `export const ${name} = /* @__PURE__ */ listFaults(compiled.${name}, patternWords);`,
     ),
   ].join('\n');
-  // Ajv copies all earlier errors for each invalid part. This is quadratic, and a client may send many invalid parts.
-  const linear = compiled.replaceAll(/vErrors\.concat\(([\w$.]+)\)/g, 'append(vErrors, $1)');
-  // Ajv also counts the characters of every text. Often the number of code units is enough: a text has at most as many
-  // characters as code units, and at least half as many.
-  const quick = linear
-    .replaceAll(/if\((func\d+)\((data\d*)\) > (\d+)\)/g, 'if($2.length > $3 && $1($2) > $3)')
-    .replaceAll(
-      /if\((func\d+)\((data\d*)\) < (\d+)\)/g,
-      (_, count: string, data: string, min: string) =>
-        `if(${data}.length < ${2 * Number(min)} && ${count}(${data}) < ${min})`,
-    );
+  const code = shortenErrors(skipCounting(appendInPlace(compiled)));
   // In this folder, so that Ajv is found whatever the working directory is.
   const folder = import.meta.dir;
   const built = await Bun.build({
     entrypoints: [`${folder}/entry.js`],
     files: {
       [`${folder}/entry.js`]: entry,
-      [`${folder}/compiled.js`]: `import { append, chooseBranch } from '../runtime/faults.js';\n${quick}`,
+      [`${folder}/compiled.js`]: `import { append, chooseBranch } from '../runtime/faults.js';\n${code}`,
     },
     target: 'browser',
     format: 'esm',

@@ -59,6 +59,12 @@ test.each<[string, unknown, string[]]>([
   expect(checkBook(value).sort()).toEqual(faults);
 });
 
+test('validators add each error in one line, without its place in the schema', () => {
+  const code = files.get('routes/validators.js');
+  expect(code).toContain('errors = (vErrors ??= []).push({ instancePath');
+  expect(code).not.toMatch(/schemaPath|const err\d/);
+});
+
 const text = { type: 'string' };
 const operation = (op: object, ...more: string[]) => ({
   type: 'object',
