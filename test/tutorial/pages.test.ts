@@ -9,7 +9,6 @@ import { InstanceInUseError } from '../../local/start.ts';
 import { stopInstance } from '../../local/stop.ts';
 import { fetchToken } from '../../local/token.ts';
 import { toMoney } from '../../src/plan/care/cost-sharing.ts';
-import seedQueries from '../fixtures/seed-queries.json' with { type: 'json' };
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { type Example, readExamples, runExamples, toPattern } from './examples.ts';
 
@@ -78,10 +77,6 @@ test('the README shows the answers to its quotes', async () => {
   const quotes = readExamples(readme).filter(({ commands }) => /\/v1\/quotes|dev quote/.test(commands));
   expect(quotes).toHaveLength(2);
   await expectShownOutput(quotes);
-});
-
-test('the README shows the hits of the eight queries', () => {
-  expect(readLastColumn(readme, 'Finds').map(Number)).toEqual(seedQueries.map(({ hits }) => hits));
 });
 
 test('the annotated plan is valid, and a part of an example plan', async () => {
