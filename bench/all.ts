@@ -1,33 +1,23 @@
 import type { Bench, LoneBench } from './bench.ts';
 import { bookBench } from './book.ts';
+import { cachedBench } from './cached.ts';
 import { countryBench } from './country.ts';
 import { dayBench } from './day.ts';
 import { drugsBench } from './drugs.ts';
-import { failoverBench } from './failover.ts';
-import { federalBench } from './federal.ts';
 import { fetchBench } from './fetch.ts';
-import { functionsBench } from './functions.ts';
-import { growthBench } from './imports.ts';
 import { publishBench } from './publish.ts';
 import { quotesBench } from './quotes.ts';
-import { requestBenches } from './requests.ts';
-import { searchBench } from './search.ts';
 import { stallsBench } from './stalls.ts';
 
 /** All benchmarks, in the order in which they run. */
 export const benches: readonly (Bench | LoneBench)[] = [
-  ...requestBenches,
-  functionsBench,
-  failoverBench,
-  searchBench,
+  cachedBench,
   dayBench,
-  federalBench,
   quotesBench,
   bookBench,
   drugsBench,
   stallsBench,
   countryBench,
-  growthBench,
   fetchBench,
   publishBench,
 ];
@@ -35,9 +25,21 @@ export const benches: readonly (Bench | LoneBench)[] = [
 /** Names of earlier versions, and the benchmarks that measure the same today. */
 export const earlierNames: Readonly<Record<string, string>> = {
   layer: 'cached',
-  'layer-elysia': 'cached-elysia',
-  commit: 'create',
   pipeline: 'day',
   system: 'day',
   idle: 'day',
 };
+
+/** Benchmarks that were removed, and the command that comes closest to each. */
+export const removedNames: ReadonlyMap<string, string> = new Map([
+  ['cached-elysia', './dev bench cached'],
+  ['layer-elysia', './dev bench cached'],
+  ['read', './dev load crud'],
+  ['create', './dev load crud'],
+  ['commit', './dev load crud'],
+  ['functions', './dev bench day'],
+  ['search', './dev bench day'],
+  ['plans', './dev bench import'],
+  ['growth', './dev bench import'],
+  ['failover', './dev chaos --replicas'],
+]);

@@ -38,8 +38,6 @@ export interface Bench {
   readonly parts?: readonly string[];
   /** Whether the command `./dev up` starts the instance, with its example plans. Otherwise it is empty. */
   readonly usesDevUp?: true;
-  /** Whether Redis has replicas. */
-  readonly hasReplicas?: true;
   /** Returns the report. */
   run(place: Place): Promise<string>;
 }

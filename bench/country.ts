@@ -1,4 +1,5 @@
 /** What a new user does: `./dev up`, then `./dev import` with the whole country's files. */
+import type { Redis } from 'ioredis';
 import { type Api, call, read } from '../local/api.ts';
 import { table } from '../local/print.ts';
 import { defaultTokenRequest } from '../local/token.ts';
@@ -75,8 +76,22 @@ async function importFirst(place: Place, files: readonly string[], areas: readon
     inHistory,
     copied,
     ['importer, peak memory', peakMiB, 'MiB'],
+    ...(await measureSizes(place, redis)),
   ];
   return { facts, cpu };
+}
+
+async function measureSizes({ elasticsearchUrl }: Place, redis: Redis): Promise<Fact[]> {
+  const redisBytes = Number(/^used_memory:(\d+)/m.exec(await redis.info('memory'))?.[1]);
+  const response = await fetch(`${elasticsearchUrl}/planbase-plans/_stats/store`);
+  // Elasticsearch's index statistics.
+  const { _all: all } = (await response.json()) as {
+    _all: { primaries: { store: { size_in_bytes: number } } };
+  };
+  return [
+    ['data in Redis', redisBytes / 1_048_576, 'MiB'],
+    ['search index, without replicas', all.primaries.store.size_in_bytes / 1_048_576, 'MiB'],
+  ];
 }
 
 /** Returns a function that lists the CPU seconds since now: of the importer, of each process, and of all others. */

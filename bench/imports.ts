@@ -3,33 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Redis } from 'ioredis';
 import { table } from '../local/print.ts';
-import { planNumber, unique } from '../test/support/plans.ts';
-import type { Bench, LonePlace, Place } from './bench.ts';
-import { federal } from './federal-market.ts';
-import { openRedis, untilProjected } from './plans.ts';
+import type { LonePlace, Place } from './bench.ts';
+import { untilProjected } from './plans.ts';
 
 export type Fact = readonly [name: string, value: number, unit: string];
-
-const turns = 10;
-
-export const growthBench: Bench = {
-  name: 'growth',
-  about: `${turns} imports of ${federal.plans} example plans, which have no benefits, one after the other`,
-  usesDevUp: true,
-  async run(place) {
-    const [folder, redis] = [await makeFolder(place), openRedis(place)];
-    const facts: Fact[] = [];
-    for (let turn = 0; turn < turns; turn++) {
-      const file = join(folder, `plans-${turn}.ndjson`);
-      const plans = Array.from({ length: federal.plans }, () => JSON.stringify(planNumber(unique())));
-      await Bun.write(file, plans.join('\n'));
-      await untilCopied(place);
-      const [, [, seconds]] = await measureImport(place, redis, [file]);
-      facts.push([`up to ${(turn + 1) * federal.plans} plans, searchable`, seconds, 's']);
-    }
-    return toTable(facts);
-  },
-};
 
 export const toTable = (facts: readonly Fact[]): string =>
   table(facts.map(([name, value, unit]) => [name, value.toFixed(0).padStart(7), unit]));

@@ -66,6 +66,13 @@ test.each([
   expect([code, err.includes('There is no signal')]).toEqual([1, isUnknown]);
 });
 
+test.each([
+  ['failover', 'The benchmark failover was removed. The closest is ./dev chaos --replicas.'],
+  ['qoutes', 'Unknown benchmark: qoutes. Choose from cached, day, quotes,'],
+])('bench %s says what to run instead, and runs nothing', (name, message) => {
+  expect(dev('bench', 'cached', name)).toEqual({ code: 1, out: '', err: expect.stringContaining(message) });
+});
+
 test('an unknown option or command prints the help', () => {
   const option = dev('status', '--jsn');
   expect([option.code, option.out]).toEqual([2, '']);

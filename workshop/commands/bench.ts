@@ -1,4 +1,4 @@
-import { benches, earlierNames } from '../../bench/all.ts';
+import { benches, earlierNames, removedNames } from '../../bench/all.ts';
 import type { Bench, LoneBench } from '../../bench/bench.ts';
 import { CliError } from '../../local/cli-error.ts';
 import { toEndpoints } from '../../local/endpoints.ts';
@@ -14,9 +14,8 @@ export const bench = defineCommand(
   'run the benchmarks',
   {
     purpose:
-      'Measures the cost of requests, searches, Redis functions, and an end-to-end write. Each benchmark ' +
-      'gets its own engines and prints a table. The exit code does not depend on the results. ' +
-      'See docs/performance.md.',
+      'Measures quotes, imports, searches, and writes. Each benchmark prints a table, and gets its own ' +
+      'engines if it needs any. The exit code does not depend on the results. See docs/performance.md.',
     usage: '[name…] [--slices N] [--turns N]',
     operands: [
       ['[name…]', 'Benchmarks to run. Default: all.'],
@@ -31,24 +30,30 @@ export const bench = defineCommand(
       turns: {
         default: '3',
         value: 'N',
-        text: 'Number of bursts in the day benchmark, and of rounds in the failover benchmark.',
+        text: 'Number of bursts in the day benchmark.',
       },
     },
-    examples: ['bench', 'bench create --slices 21'],
+    examples: ['bench', 'bench cached --slices 21'],
   },
   async ({ values, operands, env }) => {
     const slices = parseCount('--slices', values.slices);
     const turns = parseCount('--turns', values.turns);
     const chosen = new Set(operands.map((name) => earlierNames[name] ?? name));
+    for (const name of chosen) {
+      const closest = removedNames.get(name);
+      if (closest !== undefined)
+        throw new CliError(`The benchmark ${name} was removed. The closest is ${closest}.`);
+    }
     const known = benches.map(({ name }) => name);
     const unknown = [...chosen].filter((name) => !known.includes(name));
     if (unknown.length > 0) {
       throw new CliError(`Unknown benchmark: ${unknown.join(', ')}. Choose from ${known.join(', ')}.`);
     }
+    // Every benchmark measures a Redis without replicas.
+    const benchEnv = { ...env, [replicasVariable]: '' };
     const signal = onInterrupt();
     const begin = performance.now();
     for (const each of benches.filter(({ name }) => chosen.size === 0 || chosen.has(name))) {
-      const benchEnv = { ...env, [replicasVariable]: 'hasReplicas' in each ? '1' : '' };
       const own = openInstance('test', benchEnv);
       const report = await ('runAlone' in each
         ? runWithoutInstance(each, env, signal)
