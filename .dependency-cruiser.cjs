@@ -133,6 +133,13 @@ module.exports = {
       to: { path: '^(local|cli|workshop|generator|test|bench|model)/' },
     },
     never('cli-knows-no-workshop', '^cli/', '^workshop/'),
+    {
+      name: 'bench-knows-no-workshop',
+      comment: 'the workshop runs the benchmarks, so they must not reach it, not even through test/support',
+      severity: 'error',
+      from: { path: '^bench/' },
+      to: { path: '^workshop/', reachable: true },
+    },
     never('local-knows-no-cli', '^local/', '^(cli|workshop)/'),
     // A dry run and `publish` must refuse exactly the lines that the API refuses, so one file borrows its reader.
     never('cli-knows-no-handlers', '^cli/(?!import/read-plan-line\\.ts)', '^src/handlers/'),

@@ -1,8 +1,8 @@
 import { Redis } from 'ioredis';
 import { type Api, call, read } from '../local/api.ts';
 import { Names } from '../src/names.ts';
+import { toPlanPath } from '../src/plan-files/revisions.ts';
 import { planNumber, unique } from '../test/support/plans.ts';
-import { toPath } from '../workshop/journal/write.ts';
 import type { Place } from './bench.ts';
 import type { RequestKind } from './harness/load.ts';
 
@@ -20,7 +20,7 @@ export async function createPlan(
 ): Promise<string> {
   const { status } = await call({ url: apiUrl, token }, 'POST', '/v1/plans', { body });
   if (status !== 201) throw new Error(`a create was answered ${status}`);
-  return toPath(body.objectId);
+  return toPlanPath(body.objectId);
 }
 
 /** Returns how long after a response a plan was searchable; undefined if no message announced it. */

@@ -9,6 +9,7 @@ import { readLines } from '../src/json/lines.ts';
 import type { Names } from '../src/names.ts';
 import type { MarketDeclaration, Plan } from '../src/plan/types.ts';
 import { openFiles } from '../src/plan-files/layouts.ts';
+import { toPlanPath } from '../src/plan-files/revisions.ts';
 import { describe } from '../src/plan-files/sheets/unreadable.ts';
 import { mergeStated } from '../src/plan-files/stated-plan.ts';
 import plan from '../test/fixtures/plan.json' with { type: 'json' };
@@ -145,7 +146,6 @@ async function readStored(target: Target, { objectId }: Plan) {
   return { plan: stored, ifMatch: { 'if-match': headers.get('etag') ?? '' } };
 }
 
-const toPlanPath = (objectId: string) => `/v1/plans/${encodeURIComponent(objectId)}`;
 const toMarketPath = (year: number) => `/v1/markets/${exampleState}/${year}`;
 
 /** Returns the example drug names and lists, each with the body that removes it. */

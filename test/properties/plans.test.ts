@@ -2,9 +2,10 @@ import { expect, test } from 'bun:test';
 import fc from 'fast-check';
 import { type Answer, call } from '../../local/api.ts';
 import { canonical } from '../../src/json/canonical.ts';
+import { toPlanPath } from '../../src/plan-files/revisions.ts';
 import { compareHistory, type Recorded } from '../../workshop/journal/history.ts';
 import { readStored } from '../../workshop/journal/plans.ts';
-import { toPath, type Write } from '../../workshop/journal/write.ts';
+import type { Write } from '../../workshop/journal/write.ts';
 import { token as newToken } from '../support/planbase.ts';
 import { planNumber } from '../support/plans.ts';
 import { startRedis } from '../support/redis.ts';
@@ -72,7 +73,7 @@ class Run {
 
   #send(step: Step, headers: Record<string, string>, url: string): Promise<Answer> {
     const api = { url, token };
-    const path = toPath(this.toId(step.plan));
+    const path = toPlanPath(this.toId(step.plan));
     switch (step.kind) {
       case 'create':
         return call(api, 'POST', '/v1/plans', { body: this.makeBody(step.plan, step.value), headers });

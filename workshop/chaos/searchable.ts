@@ -1,6 +1,6 @@
 import { type Api, call, read } from '../../local/api.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { toPath } from '../journal/write.ts';
+import { toPlanPath } from '../../src/plan-files/revisions.ts';
 
 const everyMs = 100;
 
@@ -22,7 +22,7 @@ export async function untilSearchable(
 
 async function isPending(api: Api, plan: string): Promise<boolean> {
   try {
-    const answer = await read(api, `${toPath(plan)}/indexing`, { withinMs: 5_000 });
+    const answer = await read(api, `${toPlanPath(plan)}/indexing`, { withinMs: 5_000 });
     // Without an answer, the plan never existed, or was deleted long ago. `Indexing` in the contract.
     return answer !== undefined && (JSON.parse(answer.text) as { state: string }).state === 'pending';
   } catch {

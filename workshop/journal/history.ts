@@ -1,5 +1,6 @@
 import { type Api, mapEach, read, readList } from '../../local/api.ts';
-import { toPath, type Write } from './write.ts';
+import { toPlanPath } from '../../src/plan-files/revisions.ts';
+import type { Write } from './write.ts';
 
 /** A revision in the history. */
 export interface Recorded {
@@ -25,7 +26,7 @@ export interface Comparison {
 
 /** Reads all revisions of a plan, oldest first. */
 export async function readHistory(api: Api, plan: string): Promise<Recorded[]> {
-  const path = `${toPath(plan)}/revisions`;
+  const path = `${toPlanPath(plan)}/revisions`;
   const listed = await readList<Omit<Recorded, 'text'>>(api, `${path}?limit=100`);
   return mapEach(listed.reverse(), async (each) => {
     const { text = '' } = (await read(api, `${path}/${each.revision}`)) ?? {};

@@ -1,6 +1,6 @@
 import { type Api, mapEach, read, readList } from '../../local/api.ts';
+import { toPlanPath } from '../../src/plan-files/revisions.ts';
 import { shorten } from './history.ts';
-import { toPath } from './write.ts';
 
 /** A plan as its client, the store, a search or a replica knows it. What one of them does not know is not compared. */
 export interface Version {
@@ -18,7 +18,7 @@ export async function readStored(
   withinMs?: number,
 ): Promise<Required<Version> | undefined> {
   const headers = { 'cache-control': 'no-cache' };
-  const answer = await read(api, toPath(plan), { headers, ...(withinMs && { withinMs }) });
+  const answer = await read(api, toPlanPath(plan), { headers, ...(withinMs && { withinMs }) });
   if (answer === undefined) return undefined;
   const { revision, text } = answer;
   if (revision === undefined) throw new Error(`${plan} was answered without an entity tag.`);

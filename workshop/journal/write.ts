@@ -1,4 +1,5 @@
 import { type Answer, type Api, call, type Request } from '../../local/api.ts';
+import { toPlanPath } from '../../src/plan-files/revisions.ts';
 
 /** An operation, as named in the history. */
 export type Operation = 'create' | 'replace' | 'patch' | 'delete';
@@ -33,9 +34,5 @@ export function sendWrite(
   const condition =
     base === null ? { 'if-none-match': '*' } : { 'if-match': base === undefined ? '*' : `"${base}"` };
   const headers = { ...condition, ...request.headers };
-  return call(api, method, toPath(plan), { ...request, headers });
-}
-
-export function toPath(plan: string): string {
-  return `/v1/plans/${encodeURIComponent(plan)}`;
+  return call(api, method, toPlanPath(plan), { ...request, headers });
 }
