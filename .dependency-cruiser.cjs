@@ -123,7 +123,7 @@ module.exports = {
       to: {
         path: '^(src/|node:)|^[a-z_/]+$',
         pathNot:
-          '^src/(plan-files/|plan/|json/|places/counties\\.ts$|lib/(explained-error|error-reason|group-by)\\.ts$|routes/generated/types\\.ts$)',
+          '^src/(plan-files/|plan/|json/|places/counties\\.ts$|lib/(explained-error|error-reason|group-by|groups)\\.ts$|routes/generated/types\\.ts$)',
       },
     },
     {

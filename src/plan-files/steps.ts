@@ -1,5 +1,6 @@
 /** Turns files into the steps of an import, which the command and the browser then print, write or send. */
 
+import { inGroups } from '../lib/groups.ts';
 import { listSoldCounties } from '../plan/document/stated-rates.ts';
 import { countsTowardBenchmark, findKind } from '../plan/kind.ts';
 import { Corrections } from './corrections.ts';
@@ -105,7 +106,7 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
     yield item;
   }
 
-  for (const group of toGroups(corrections.absent)) {
+  for (const group of inGroups(corrections.absent, maxConcurrent)) {
     for (const decision of await Promise.all(group.map((each) => corrections.withdraw(...each)))) {
       if (decision === undefined) continue;
       yield* withdrawMarket(decision);
@@ -146,10 +147,6 @@ const isFact = (item: Step | MarketFact): item is MarketFact =>
 
 const listRemarks = ({ label, remarks = [] }: Decision): Finding[] =>
   remarks.map((remark) => ({ kind: 'note', text: `${label}: ${remark}.` }));
-
-function* toGroups<Each>(all: readonly Each[]): Generator<Each[]> {
-  for (let at = 0; at < all.length; at += maxConcurrent) yield all.slice(at, at + maxConcurrent);
-}
 
 function decidePlan(
   plan: StatedPlan,

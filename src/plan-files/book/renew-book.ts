@@ -1,4 +1,5 @@
 /** Asks for each client's renewal, as the plan finder does for one. No premium is calculated here. */
+import { inGroups } from '../../lib/groups.ts';
 import { parseObjectId, splitVariant, toObjectId, toShownId } from '../../plan/id.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
 import type { Quote, QuoteRequest, Renewal } from '../../plan/types.ts';
@@ -95,9 +96,7 @@ export async function renewBook(
 function toRuns(clients: readonly Client[]): Client[][] {
   const toPlace = ({ household }: Client) => household?.county ?? household?.zipCode ?? '';
   const sorted = clients.toSorted((a, b) => toPlace(a).localeCompare(toPlace(b)));
-  return Array.from({ length: Math.ceil(sorted.length / runLength) }, (_, at) =>
-    sorted.slice(at * runLength, (at + 1) * runLength),
-  );
+  return inGroups(sorted, runLength);
 }
 
 function addVariant(objectId: string, variant: string | undefined): string {
