@@ -1,9 +1,9 @@
 import { readClaim } from '../../local/token.ts';
+import { readReason } from '../../src/lib/describe-problem.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { DrugLists, DrugNames, Plan } from '../../src/plan/types.ts';
 import { type Api, get, readExport, send } from '../import/api.ts';
 import type { ImportOptions } from '../import/options.ts';
-import { readReason } from '../import/sender.ts';
 import type { DrugTarget } from './import-drugs.ts';
 import { type InsurerMarket, Insurers } from './insurers.ts';
 

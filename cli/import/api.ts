@@ -1,8 +1,9 @@
 import { CliError, throwUnreachable } from '../../local/cli-error.ts';
-import { unlessAborted } from '../../local/interrupt.ts';
+import { readReason } from '../../src/lib/describe-problem.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
+import { fetchWithRetries } from '../../src/lib/fetch-with-retries.ts';
 import { PlanFile } from './read-plans.ts';
-import { maxLineBytes, readReason } from './sender.ts';
+import { maxLineBytes } from './sender.ts';
 
 /** An API, and tokens for it. */
 export interface Api {
@@ -11,8 +12,6 @@ export interface Api {
   /** Whether `newToken` can replace an expired token. */
   readonly renewable: boolean;
 }
-
-const retryDelaysMs = [250, 500, 1_000, 2_000, 4_000, 8_000];
 
 /** Sends a GET request. Throws a CliError unless it succeeds, or has one of the expected statuses. */
 export async function get(
@@ -32,26 +31,24 @@ export async function get(
 }
 
 /** Sends a request that is safe to repeat, again during short outages. Throws a CliError if nothing responds. */
-export async function send(
+export function send(
   api: Api,
   method: string,
   path: string,
   value: unknown,
   signal: AbortSignal,
 ): Promise<Response> {
-  const body = JSON.stringify(value);
-  for (let attempt = 0; ; attempt++) {
-    const delayMs = retryDelaysMs[attempt];
-    const headers = { authorization: `Bearer ${await api.newToken()}`, 'content-type': 'application/json' };
-    try {
-      const response = await fetch(api.url + path, { method, headers, body, signal });
-      if (delayMs === undefined || ![429, 502, 503, 504].includes(response.status)) return response;
-    } catch (cause) {
-      signal.throwIfAborted();
-      if (delayMs === undefined) throwUnreachable(api.url, cause);
-    }
-    await unlessAborted(signal, Bun.sleep(delayMs));
-  }
+  return fetchWithRetries({
+    url: api.url + path,
+    makeInit: async () => ({
+      method,
+      headers: { authorization: `Bearer ${await api.newToken()}`, 'content-type': 'application/json' },
+      body: JSON.stringify(value),
+    }),
+    read: async (response) => response,
+    giveUp: ({ response, cause }) => response ?? throwUnreachable(api.url, cause),
+    signal,
+  });
 }
 
 /** Yields the lines of an export without its marks. Throws a CliError if it is incomplete. */

@@ -1,8 +1,8 @@
 import { CliError } from '../../local/cli-error.ts';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
+import { readReason } from '../../src/lib/describe-problem.ts';
 import { type Declaration, describeDeclaration, toMarketPath } from '../../src/plan-files/declarations.ts';
 import { type Api, send } from './api.ts';
-import { readReason } from './sender.ts';
 
 /** Sends the market declarations of an import. */
 export class Declarer {

@@ -1,4 +1,5 @@
 import type { Line } from '../../src/json/lines.ts';
+import { readReason } from '../../src/lib/describe-problem.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 
@@ -229,11 +230,4 @@ function ifOpen(step: () => void): void {
   } catch (error) {
     if (!(error instanceof TypeError)) throw error;
   }
-}
-
-/** Returns why a request was refused. */
-export async function readReason(response: Response): Promise<string> {
-  // RFC 9457. A proxy may respond with something else.
-  const problem = (await response.json().catch(() => null)) as Answer['problem'] | null;
-  return problem?.detail ?? problem?.title ?? 'no reason was given';
 }

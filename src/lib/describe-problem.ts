@@ -1,4 +1,5 @@
 interface Problem {
+  readonly title?: string;
   readonly detail?: string;
   readonly errors?: readonly { readonly pointer?: string; readonly detail: string }[];
 }
@@ -10,4 +11,11 @@ export function describeProblem(body: unknown, status: number): string {
   return first === undefined || first.detail === detail
     ? detail
     : `${first.pointer?.slice(1) || 'The request'} ${first.detail}.`;
+}
+
+/** Returns the detail or title of a refusal (RFC 9457), or `otherwise` if a proxy has responded with something else. */
+export async function readReason(response: Response, otherwise = 'no reason was given'): Promise<string> {
+  // Every property is optional.
+  const problem = (await response.json().catch(() => null)) as Problem | null;
+  return problem?.detail ?? problem?.title ?? otherwise;
 }

@@ -1,5 +1,7 @@
 import { canonical } from '../../json/canonical.ts';
+import { readReason } from '../../lib/describe-problem.ts';
 import { ExplainedError } from '../../lib/explained-error.ts';
+import { fetchWithRetries } from '../../lib/fetch-with-retries.ts';
 import type { Plan } from '../../plan/types.ts';
 import type { StoredPlans } from '../../plan-files/decision.ts';
 import { type Declaration, toMarketPath } from '../../plan-files/declarations.ts';
@@ -8,9 +10,6 @@ import type { components } from '../../routes/generated/types.ts';
 import { type Claims, readClaims } from '../claims.ts';
 
 type Schemas = components['schemas'];
-
-const maxAttempts = 6;
-const firstDelayMs = 500;
 
 /** The token is no longer accepted. */
 export class SignedOutError extends ExplainedError {}
@@ -37,33 +36,27 @@ export class FilesApi {
    *
    * @throws {ExplainedError} if it is refused, or the API remains unreachable
    */
-  async request<Value>(
+  request<Value>(
     path: string,
     read: (response: Response) => Promise<Value | undefined>,
     init: RequestInit = {},
     expected: readonly number[] = [404],
   ): Promise<Value> {
     const headers = { authorization: `Bearer ${this.#token}`, ...init.headers };
-    for (let attempt = 1; ; attempt++) {
-      const response = await fetch(this.#url + path, { cache: 'no-store', ...init, headers }).catch(
-        () => undefined,
-      );
-      if (response?.status === 401) throw new SignedOutError('You are signed out.');
-      const retried = [408, 429, 502, 503, 504].filter((status) => !expected.includes(status));
-      if (response !== undefined && !retried.includes(response.status)) {
-        if (!response.ok && !expected.includes(response.status))
-          throw new ExplainedError(await readReason(response));
-        const value = await read(response).catch((error) => {
-          // The connection was lost.
-          if (error instanceof TypeError) return undefined;
-          throw error;
-        });
-        if (value !== undefined) return value;
-      }
-      if (attempt === maxAttempts)
+    return fetchWithRetries({
+      url: this.#url + path,
+      makeInit: async () => ({ cache: 'no-store', ...init, headers }),
+      async read(response) {
+        const { ok, status } = response;
+        if (status === 401) throw new SignedOutError('You are signed out.');
+        if (ok || expected.includes(status)) return await read(response);
+        throw new ExplainedError(await readReason(response, `Planbase rejected the request (${status}).`));
+      },
+      giveUp() {
         throw new ExplainedError('Planbase is not responding. Check your connection and try again.');
-      await new Promise((resolve) => setTimeout(resolve, firstDelayMs * 2 ** (attempt - 1)));
-    }
+      },
+      expected,
+    });
   }
 
   /** Reads a path; undefined if the response has one of the expected error statuses. */
@@ -112,12 +105,6 @@ export class FilesApi {
       body: lines.join('\n'),
     });
   }
-}
-
-async function readReason(response: Response): Promise<string> {
-  // A proxy may respond with something else.
-  const problem = (await response.json().catch(() => ({}))) as Partial<Schemas['Problem']>;
-  return problem.detail ?? problem.title ?? `Planbase rejected the request (${response.status}).`;
 }
 
 /** Reads only the plans that a file has. */
