@@ -6,6 +6,7 @@ import { DownloadButton } from '../files/download.tsx';
 import { hasPlace, readShopper } from '../finder/shopper.ts';
 import { navigate, toQuery } from '../location.ts';
 import { toCount, useTitle } from '../parts.tsx';
+import { SearchField } from '../search-field.tsx';
 import { type Column, Table } from '../spreadsheet/table.tsx';
 import {
   deleteAllClients,
@@ -102,16 +103,7 @@ export function ClientsView({ query }: { readonly query: URLSearchParams }) {
         {clients.length === 0 ? (
           <p>To save a client, get a quote in the plan finder and select Save household.</p>
         ) : (
-          <div class="field">
-            <label for="findClient">Find a client</label>
-            <input
-              id="findClient"
-              type="search"
-              autocomplete="off"
-              value={search}
-              onInput={({ currentTarget }) => setSearch(currentTarget.value)}
-            />
-          </div>
+          <SearchField id="findClient" label="Find a client" value={search} onInput={setSearch} />
         )}
         {found.length > 0 && <Table columns={listColumns(remove)} items={found} />}
         {clients.length > 0 && found.length === 0 && <p>No client has this name.</p>}

@@ -3,6 +3,7 @@ import { nameProduct } from '../../plan/drugs/catalog.ts';
 import { client, take, useLoaded } from '../api.ts';
 import { t } from '../language/language.ts';
 import { Loaded } from '../parts.tsx';
+import { SearchField } from '../search-field.tsx';
 
 const maxMatches = 5;
 
@@ -30,19 +31,15 @@ export function DrugSearch({ onAdd }: { readonly onAdd: (rxcui: string, name: st
   };
   return (
     <>
-      <div class="field">
-        <label for="drug">{t('Add a drug by its brand or generic name')}</label>
-        <input
-          id="drug"
-          type="search"
-          autocomplete="off"
-          spellcheck={false}
-          maxLength={100}
-          value={text ?? ''}
-          onFocus={() => setText(text ?? '')}
-          onInput={({ currentTarget }) => setText(currentTarget.value)}
-        />
-      </div>
+      <SearchField
+        id="drug"
+        label={t('Add a drug by its brand or generic name')}
+        spellcheck={false}
+        maxLength={100}
+        value={text ?? ''}
+        onFocus={() => setText(text ?? '')}
+        onInput={setText}
+      />
       <div aria-live="polite">
         {typed.length > 1 && (
           <Loaded of={names}>

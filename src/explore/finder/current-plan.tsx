@@ -6,6 +6,7 @@ import { useLoaded } from '../api.ts';
 import { t } from '../language/language.ts';
 import { navigate, toHref } from '../location.ts';
 import { Loaded } from '../parts.tsx';
+import { SearchField } from '../search-field.tsx';
 import { closeSheet, openSheet, Sheet } from '../sheet.tsx';
 import { postQuote, toRequest } from './quotes.ts';
 
@@ -25,16 +26,12 @@ export function CurrentPlan({ query, quote }: Given) {
         {t('Renewing?')}
       </button>
       <Sheet id="current" label={t('Find your {year} plan', { year: quote.planYear - 1 })}>
-        <div class="field">
-          <label for="currentPlan">{t('Plan name, insurer or plan ID')}</label>
-          <input
-            id="currentPlan"
-            type="search"
-            autocomplete="off"
-            value={text}
-            onInput={({ currentTarget }) => setText(currentTarget.value)}
-          />
-        </div>
+        <SearchField
+          id="currentPlan"
+          label={t('Plan name, insurer or plan ID')}
+          value={text}
+          onInput={setText}
+        />
         {query.has('currentPlan') && (
           <button type="button" onClick={choose({ currentPlan: '', previousIncome: '' })}>
             {t('I am not renewing')}

@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
 import { findNamedServices } from '../../plan/care/service-words.ts';
 import { say, t, toServiceName } from '../language/language.ts';
+import { SearchField } from '../search-field.tsx';
 
 /** The most services that a quote shows. */
 const maxServices = 20;
@@ -27,17 +28,13 @@ export function ServiceSearch({
         if (found[0] !== undefined) add(found[0].code);
       }}
     >
-      <div class="field">
-        <label for="service">{t('Show what a service or a kind of drug costs in each plan')}</label>
-        <input
-          id="service"
-          type="search"
-          autocomplete="off"
-          placeholder={t('Therapy, insulin, MRI')}
-          value={text}
-          onInput={({ currentTarget }) => setText(currentTarget.value)}
-        />
-      </div>
+      <SearchField
+        id="service"
+        label={t('Show what a service or a kind of drug costs in each plan')}
+        placeholder={t('Therapy, insulin, MRI')}
+        value={text}
+        onInput={setText}
+      />
       <p class="row" aria-live="polite">
         {found.map(({ code, name }) => (
           <button key={code} type="button" class="chip" onClick={() => add(code)}>

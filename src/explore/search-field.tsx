@@ -1,0 +1,26 @@
+import type { InputHTMLAttributes } from 'preact';
+
+type Attributes = Pick<InputHTMLAttributes, 'maxLength' | 'onFocus' | 'placeholder' | 'spellcheck'>;
+
+/** A labeled field that reports its text with every key. */
+export function SearchField(
+  given: Attributes & {
+    readonly id: string;
+    readonly label: string;
+    readonly value: string;
+    readonly onInput: (text: string) => void;
+  },
+) {
+  const { label, onInput, ...attributes } = given;
+  return (
+    <div class="field">
+      <label for={given.id}>{label}</label>
+      <input
+        {...attributes}
+        type="search"
+        autocomplete="off"
+        onInput={({ currentTarget }) => onInput(currentTarget.value)}
+      />
+    </div>
+  );
+}
