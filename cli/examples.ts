@@ -24,9 +24,6 @@ import { type Answer, maxLineBytes, Sender } from './import/sender.ts';
 const connectMs = 5_000;
 const maxWaits = 12;
 
-/** A question that these plans answer: which silver plans can a 40-year-old buy in Harris County, and at what price? */
-export const exampleQuestion = '/v1/plans?planYear=2026&county=48201&age=40&metalLevel=Silver&sort=premium';
-
 /** A request for `POST /v1/quotes` that these plans answer. */
 export const exampleQuote = { zipCode: '77004', income: 30_000, people: [{ age: 34 }], limit: 3 };
 

@@ -39,7 +39,6 @@ const makePlan = (bounds: Bounds) => ({
 });
 
 /** An entry of the stream. The model keeps trimmed entries. */
-export type Change = ReturnType<typeof makeChange>;
 const makeChange = () => ({
   revision: 0,
   plan: 0,

@@ -83,7 +83,7 @@ const ageCurve = [
 ];
 /** In the first year, this plan has another id and name. The crosswalk leads from one to the other. */
 const replaced = { from: '98103TX0010009', to: '98103TX0010002', name: 'Silver Classic' };
-export const exampleCrosswalk = [{ from: replaced.from, to: replaced.to, reason: 2 }];
+const exampleCrosswalk = [{ from: replaced.from, to: replaced.to, reason: 2 }];
 const yearlyIncrease = 1.08;
 const quarters = [
   ['01-01', '03-31'],

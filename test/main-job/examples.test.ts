@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'bun:test';
-import { exampleQuestion, hasOwnPlans, writeExamples } from '../../cli/examples.ts';
+import { hasOwnPlans, writeExamples } from '../../cli/examples.ts';
 import { openInstance } from '../../local/instance.ts';
 import { api, call, token } from '../support/planbase.ts';
 import { startRedis } from '../support/redis.ts';
@@ -33,7 +33,7 @@ test('the example plans answer the question of the tour, and are written once', 
     if ((await list('/v1/plans?include=total')).total === 12) break;
     await Bun.sleep(100);
   }
-  const { items } = await list(exampleQuestion);
+  const { items } = await list('/v1/plans?planYear=2026&county=48201&age=40&metalLevel=Silver&sort=premium');
   expect(items).toMatchObject([
     { planName: 'Cedar Basic Silver', premium: 407.36 },
     { planName: 'Larkspur Silver 3500', premium: 423.53 },

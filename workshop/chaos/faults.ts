@@ -32,7 +32,7 @@ export interface Target {
   choose(random: Random): Omit<Fault, 'kind'>;
 }
 
-export const apis = ['api', 'api-2'] as const;
+const apis = ['api', 'api-2'] as const;
 const searchConsumers = ['search-consumer-1', 'search-consumer-2'] as const;
 
 const anyKind = ['kill', 'freeze', 'restart', 'cut', 'hang', 'mute'] as const;
