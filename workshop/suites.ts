@@ -62,6 +62,7 @@ export const suites: readonly Suite[] = [
   command('generated', 30, ['bun', 'generator/main.ts', 'generate', '--check']),
   tests('contract', 60, ['test/contract'], { tools: [oasdiff] }),
   tests('unit', 120, ['src', 'generator', 'local', 'cli', 'workshop', 'load'], { tools: [jsonSchemaSuite] }),
+  tests('patterns', 90, ['test/patterns'], { long: true }),
   tests('published', 60, ['test/published'], { programs: ['chromium'] }),
   tests('model', 240, ['model'], { long: true }),
   // It starts its own Redis, which is installed with the other engines.

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'bun:test';
-import { expectLinearTime } from '../patterns/linear-time.fixture.ts';
+import { expectLinearTime } from '../../test/support/linear-time.ts';
 import { findJsonFault, findRepeatedName } from './parse.ts';
 
 /** Returns `line:column problem`; undefined if the text is valid. */

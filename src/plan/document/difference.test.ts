@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'bun:test';
+import { expectLinearTime } from '../../../test/support/linear-time.ts';
 import { makeRandom, type Random } from '../../../workshop/chaos/random.ts';
-import { expectLinearTime } from '../../patterns/linear-time.fixture.ts';
 import type { components } from '../../routes/generated/types.ts';
 import type { Plan } from '../types.ts';
 import { findDifference, maxChanges } from './difference.ts';

@@ -16,7 +16,7 @@ interface FoundPatterns {
   readonly dynamic: readonly string[];
 }
 
-const folder = join(import.meta.dir, '..');
+const folder = join(import.meta.dir, '../../src');
 
 /** Returns every regular expression in `src`, including patterns of the contract in generated code, but no tests. */
 export async function findPatterns(): Promise<FoundPatterns> {

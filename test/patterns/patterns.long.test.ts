@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'bun:test';
+// The checker in plain JavaScript. The main entry of the package would start a worker or another program.
 import { checkSync } from 'recheck/lib/browser.js';
 import ts from 'typescript';
-import { expectLinearTime } from './linear-time.fixture.ts';
-import { type FoundPattern, findPatterns, findPatternsIn } from './patterns.fixture.ts';
+import { expectLinearTime } from '../support/linear-time.ts';
+import { type FoundPattern, findPatterns, findPatternsIn } from './find.ts';
 
 /*
  * Any text may come from a client, so every regular expression of the service must take linear time. `recheck` proves
@@ -20,7 +21,7 @@ const maxLength = 1_048_576;
 const maxUriLength = 8_192;
 const isUri = (source: string) => source.startsWith('^(?:[a-z][a-z0-9+\\-.]*:)');
 const { patterns, dynamic } = await findPatterns();
-const contract = await Bun.file(new URL('../routes/generated/openapi.json', import.meta.url)).json();
+const contract = await Bun.file(new URL('../../src/routes/generated/openapi.json', import.meta.url)).json();
 
 function prove({
   source,
