@@ -1,73 +1,107 @@
 import { basename, join } from 'node:path';
-import { Zip, ZipDeflate } from 'fflate';
+import { BlobWriter, ZipWriter } from '@zip.js/zip.js';
 import { listFileSets } from '../cli/fetch/sources.ts';
 import type { Bench, Place } from './bench.ts';
 import { writeFederalFiles } from './federal-files.ts';
 import { federal, listPlans, type StandardPlan } from './federal-market.ts';
 import { type Fact, makeFolder, toTable, untilCopied } from './imports.ts';
+import { toLandscapeParts } from './landscape-file.ts';
+
+/** Zip archives by their published names. */
+type Archives = ReadonlyMap<string, Blob>;
+
+const landscapeName = 'individual_market_medical.zip';
 
 export const fetchBench: Bench = {
   name: 'fetch',
   about: 'fetch --state TX from zipped files of the federal size on a local server',
   usesDevUp: true,
   async run(place) {
+    const plans = listPlans();
+    const landscape = await packLandscape(plans);
+    const archives = (await packTables(place, plans)).set(landscapeName, landscape);
     await untilCopied(place);
-    return toTable(await measureFetch(place, listPlans()));
+    const onLandscape = await measureLandscape(place, plans, landscape);
+    return toTable([...(await measureFetch(place, archives)), onLandscape]);
   },
 };
 
-export async function measureFetch(place: Place, plans: readonly StandardPlan[]): Promise<Fact[]> {
-  const folder = await makeFolder(place);
-  const archives = await writeArchives(folder, plans);
+async function measureFetch(place: Place, archives: Archives): Promise<Fact[]> {
+  const { errors, cpuS, peakMiB } = await runFetch(place, archives, '--wait');
+  const reach = (name: string, line: RegExp): Fact => {
+    const found = errors.find(({ text }) => line.test(text));
+    if (found === undefined) throw new Error(`fetch did not print ${line}`);
+    return [name, found.afterS, 's'];
+  };
+  return [
+    reach('downloaded and checked', /^Reading the \d+ plans/m),
+    reach('stored, quotes are right', /^Quotes now include/m),
+    reach('searchable (aim: 90)', /Search has caught up/),
+    ['fetch, peak memory (aim: 700)', peakMiB, 'MiB'],
+    ['fetch, CPU', cpuS, 's'],
+  ];
+}
+
+/** Compares two dry runs for one plan: with the landscape file, and with a small table of rating areas in its place. */
+async function measureLandscape(
+  place: Place,
+  plans: readonly StandardPlan[],
+  landscape: Blob,
+): Promise<Fact> {
+  const archives = await packTables(place, plans.slice(0, 1));
+  const small = await runFetch(place, archives, '--dry-run');
+  const large = await runFetch(place, archives.set(landscapeName, landscape), '--dry-run');
+  return ['  for the landscape file (aim: 15)', large.cpuS - small.cpuS, 's'];
+}
+
+/** Runs the command with an empty download folder. Returns what it printed and when, and what it used. */
+async function runFetch(place: Place, archives: Archives, option: string) {
   await using server = Bun.serve({
     hostname: '127.0.0.1',
     port: 0,
     fetch(request) {
-      const path = archives.get(basename(request.url));
-      return path === undefined ? new Response(null, { status: 404 }) : new Response(Bun.file(path));
+      const archive = archives.get(basename(request.url));
+      return archive === undefined ? new Response(null, { status: 404 }) : new Response(archive);
     },
   });
   const command = [join(import.meta.dir, '..', 'cli', 'main.ts'), 'fetch', String(federal.planYear)];
-  const files = ['--state', 'TX', '--base-url', server.url.href, '--folder', folder, '--wait'];
+  const files = ['--state', 'TX', '--base-url', server.url.href, '--folder', await makeFolder(place), option];
   const api = ['--url', place.apiUrl, '--token', place.token];
   const beganMs = performance.now();
-  const child = Bun.spawn([process.execPath, ...command, ...files, ...api], { stderr: 'pipe' });
+  const child = Bun.spawn([process.execPath, ...command, ...files, ...api], {
+    stdout: 'ignore',
+    stderr: 'pipe',
+  });
   place.started.defer(async () => child.kill());
-  const stages = new Map([
-    ['downloaded and checked', /^Reading the \d+ plans/m],
-    ['stored, quotes are right', /^Quotes now include/m],
-    ['searchable (aim: 90)', /Search has caught up/],
-  ]);
-  const facts: Fact[] = [];
+  const errors: { text: string; afterS: number }[] = [];
   for await (const text of child.stderr.pipeThrough(new TextDecoderStream())) {
     process.stderr.write(text);
-    for (const [name, line] of stages)
-      if (line.test(text)) facts.push([name, (performance.now() - beganMs) / 1_000, 's']);
+    errors.push({ text, afterS: (performance.now() - beganMs) / 1_000 });
   }
-  if ((await child.exited) !== 0 || facts.length !== stages.size) throw new Error('fetch did not succeed');
+  if ((await child.exited) !== 0) throw new Error('fetch did not succeed');
   const usage = child.resourceUsage();
-  return [
-    ...facts,
-    ['fetch, CPU', Number(usage?.cpuTime.total) / 1e6, 's'],
-    ['fetch, peak memory (aim: 700)', (usage?.maxRSS ?? 0) / 1_048_576, 'MiB'],
-  ];
+  return { errors, cpuS: Number(usage?.cpuTime.total) / 1e6, peakMiB: (usage?.maxRSS ?? 0) / 1_048_576 };
 }
 
-/** Writes the required files. Returns their paths by their published names. */
-async function writeArchives(folder: string, plans: readonly StandardPlan[]): Promise<Map<string, string>> {
+/** Returns the required files, with a table of rating areas as the landscape file. */
+async function packTables(place: Place, plans: readonly StandardPlan[]): Promise<Map<string, Blob>> {
   // Both lists have plans, benefits, rates, service areas and rating areas in this order.
   const sources = listFileSets(federal.planYear, undefined, {}).flatMap((set) => set.sources);
-  const archives = new Map<string, string>();
-  for (const [index, table] of (await writeFederalFiles(folder, plans)).entries()) {
-    const parts: Uint8Array[] = [];
-    const zip = new Zip((_, part) => parts.push(part));
-    const entry = new ZipDeflate(basename(table), { level: 1 });
-    zip.add(entry);
-    for await (const chunk of Bun.file(table).stream()) entry.push(chunk);
-    entry.push(new Uint8Array(), true);
-    zip.end();
-    await Bun.write(`${table}.zip`, new Blob(parts));
-    archives.set(sources[index]?.name ?? '', `${table}.zip`);
-  }
+  const archives = new Map<string, Blob>();
+  for (const [index, table] of (await writeFederalFiles(await makeFolder(place), plans)).entries())
+    archives.set(sources[index]?.name ?? '', await pack([[basename(table), Bun.file(table).stream()]]));
   return archives;
+}
+
+async function packLandscape(plans: readonly StandardPlan[]): Promise<Blob> {
+  const workbook = await pack(
+    Object.entries(toLandscapeParts(plans)).map(([path, texts]) => [path, new Blob([...texts]).stream()]),
+  );
+  return await pack([['Individual_Market_Medical.xlsx', workbook.stream()]]);
+}
+
+async function pack(entries: readonly (readonly [path: string, content: ReadableStream])[]): Promise<Blob> {
+  const zip = new ZipWriter(new BlobWriter(), { useWebWorkers: false });
+  for (const [path, content] of entries) await zip.add(path, content);
+  return await zip.close();
 }

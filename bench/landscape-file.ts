@@ -1,0 +1,123 @@
+/** Writes the market of `federal-market.ts` as the landscape workbook, with the size and shape of the real one. */
+import { toRate } from './federal-files.ts';
+import type { StandardPlan } from './federal-market.ts';
+
+const rowCount = 90_000;
+
+const office = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships';
+const main = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"';
+const styles = { dollars: 1, percent: 2 };
+
+/** A row: a medical plan in a county. */
+interface Offer {
+  readonly plan: StandardPlan;
+  readonly county: string;
+  readonly area: number;
+}
+
+/** An undefined value is a blank cell. */
+type Column = readonly [title: string, value: (offer: Offer) => string | number | undefined, style?: number];
+
+const repeat = (count: number, make: (at: number) => Column) =>
+  Array.from({ length: count }, (_, at) => make(at));
+
+/** The real file has 148 columns. Only the names of those that Planbase reads are the real ones. */
+const columns: readonly Column[] = [
+  ['State Code', ({ plan }) => plan.insurer.state.code],
+  ['FIPS County Code', ({ county }) => Number(county)],
+  ['County Name', ({ county }) => `County ${county}`],
+  ['Metal Level', ({ plan }) => plan.metalLevel],
+  ['Issuer Name', ({ plan }) => `Insurer ${plan.insurer.id}`],
+  ['HIOS Issuer ID', ({ plan }) => plan.insurer.id],
+  ['Plan ID (Standard Component)', ({ plan }) => plan.id],
+  ['Rating Area', ({ area }) => `Rating Area ${area}`],
+  ...repeat(11, (at) => [`Link ${at}`, ({ plan }) => `https://insurer.example/${at}?plan=${plan.id}`]),
+  ['EHB Percent of Total Premium', ({ plan }) => 1 - (plan.number % 40) / 1_000, styles.percent],
+  ...repeat(36, (at) => [
+    `Premium ${at}`,
+    ({ plan, area }) => Number(toRate(plan, area, 21 + at)) * (1 + (at % 3)),
+    styles.dollars,
+  ]),
+  // Only silver plans have the three variants with cost-sharing reductions.
+  ...repeat(92, (at) => [
+    `Cost Sharing ${at}`,
+    ({ plan }) =>
+      at < 23 || plan.metalLevel === 'Silver'
+        ? `$${((plan.number * 7 + at * at) % 90) * 5} Copay after deductible`
+        : undefined,
+  ]),
+];
+
+/** Returns the parts of the workbook by their paths. They must be read in this order. */
+export function toLandscapeParts(plans: readonly StandardPlan[]): Record<string, Iterable<string>> {
+  const strings = new Map<string, number>();
+  const relate = (...targets: (readonly [kind: string, path: string])[]) => [
+    '<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">',
+    ...targets.map(
+      ([kind, path]) => `<Relationship Id="${kind}" Type="${office}/${kind}" Target="${path}"/>`,
+    ),
+    '</Relationships>',
+  ];
+  return {
+    '[Content_Types].xml': ['<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"/>'],
+    '_rels/.rels': relate(['officeDocument', 'xl/workbook.xml']),
+    'xl/_rels/workbook.xml.rels': relate(
+      ['worksheet', 'sheet1.xml'],
+      ['styles', 'styles.xml'],
+      ['sharedStrings', 'sharedStrings.xml'],
+    ),
+    'xl/workbook.xml': [
+      `<workbook ${main} xmlns:r="${office}"><sheets>`,
+      '<sheet name="Individual_Market_Medical" sheetId="1" r:id="worksheet"/></sheets></workbook>',
+    ],
+    'xl/styles.xml': [
+      `<styleSheet ${main}><numFmts><numFmt numFmtId="164" formatCode="&quot;$&quot;#,##0.00"/></numFmts>`,
+      '<cellXfs><xf numFmtId="0"/><xf numFmtId="164"/><xf numFmtId="10"/></cellXfs></styleSheet>',
+    ],
+    'xl/sheet1.xml': writeSheet(listOffers(plans), strings),
+    'xl/sharedStrings.xml': writeStrings(strings),
+  };
+}
+
+/** The market has more offers than the real file has rows, so each county keeps an even share of its own. */
+function listOffers(plans: readonly StandardPlan[]): Offer[] {
+  const offers = plans
+    .filter(({ isDental }) => !isDental)
+    .flatMap((plan) =>
+      plan.insurer.areas.flatMap((area) =>
+        (plan.insurer.state.areas[area - 1] ?? []).map((county) => ({ plan, county, area })),
+      ),
+    )
+    .sort((a, b) => Number(a.county) - Number(b.county));
+  return offers.filter((_, at) => (at * rowCount) % offers.length < rowCount);
+}
+
+const toLetters = (column: number): string =>
+  (column < 26 ? '' : toLetters(Math.floor(column / 26) - 1)) + String.fromCharCode(65 + (column % 26));
+
+function* writeSheet(offers: readonly Offer[], strings: Map<string, number>): Generator<string> {
+  const writeRow = (row: number, values: readonly ReturnType<Column[1]>[]) => {
+    const cells = values.map((value, at) => {
+      if (value === undefined) return '';
+      const style = columns[at]?.[2];
+      const start = `<c r="${toLetters(at)}${row}"${style === undefined ? '' : ` s="${style}"`}`;
+      if (typeof value === 'number') return `${start}><v>${value}</v></c>`;
+      if (!strings.has(value)) strings.set(value, strings.size);
+      return `${start} t="s"><v>${strings.get(value)}</v></c>`;
+    });
+    return `<row r="${row}" spans="1:${columns.length}">${cells.join('')}</row>`;
+  };
+  yield `<?xml version="1.0" encoding="UTF-8"?>\n<worksheet ${main}><sheetData>`;
+  yield writeRow(1, [`${offers.length} displayed records`]);
+  const titles = columns.map(([title]) => title);
+  yield writeRow(2, titles);
+  for (const [at, offer] of offers.entries()) {
+    const values = columns.map(([, value]) => value(offer));
+    yield writeRow(3 + at, values);
+  }
+  yield '</sheetData></worksheet>';
+}
+
+function* writeStrings(strings: ReadonlyMap<string, number>): Generator<string> {
+  yield `<sst ${main}>${[...strings.keys()].map((text) => `<si><t>${text}</t></si>`).join('')}</sst>`;
+}
