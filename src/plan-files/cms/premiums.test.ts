@@ -1,5 +1,6 @@
 import { expect, test } from 'bun:test';
 import { convertFiles, readStated } from '../convert.fixture.ts';
+import { writeWorkbook } from '../sheets/write-workbook.ts';
 
 const planHeader =
   'BusinessYear,PlanId,ServiceAreaId,PlanType,PlanEffectiveDate,TEHBDedInnTier1Individual,ChildOnlyOffering';
@@ -225,6 +226,25 @@ test('rates Alaska by ZIP code, although the landscape file does not', async () 
   expect((await convertPlaces(market, [1, 2])).places).toEqual([
     { ratingArea: 1, zipCodes: { '02170': ['99567'] } },
     { ratingArea: 2, zipCodes: { '02170': ['99645'] } },
+  ]);
+});
+
+test('finds the columns of a landscape workbook in any order, and names its unreadable cells', async () => {
+  const titles = ['Rating Area', 'Plan ID (Standard Component)', 'State Code', 'FIPS County Code', 'Source'];
+  const rows = [
+    ['Rating Area 1', 'P', 'WY', 56001, 'HIOS'],
+    ['Rating Area 1', 'P', 'WY', 'Albany', 'HIOS'],
+  ];
+  const workbook = await writeWorkbook([
+    { name: 'Medical', columns: titles.map((title) => ({ title })), rows },
+  ]);
+  const { plans, said } = await convertFiles({
+    ...toFiles({ tables: [] }),
+    'landscape.xlsx': await workbook.bytes(),
+  });
+  expect(plans[0]?.premiums).toMatchObject([{ ratingArea: 1, counties: ['56001'] }]);
+  expect(said).toEqual([
+    expect.stringContaining('landscape.xlsx, sheet Medical, row 3, FIPS County Code: "Albany"'),
   ]);
 });
 

@@ -1,6 +1,6 @@
 /** Finds the cells in the XML of a sheet, as they are stored. */
 import { decodeCodes, RichText } from './workbook-parts.ts';
-import type { Attributes, XmlListener } from './xml.ts';
+import type { Attributes, XmlListener } from './xml-parser.ts';
 
 /** Rows and columns count from 0 here. */
 export interface StoredCell {
@@ -25,10 +25,14 @@ export interface Range {
 const maxRows = 1_048_576;
 const maxRowLength = 2 ** 20;
 
+/** A cell as spreadsheets write nearly all: without a prefix, formula, rich text, or anything to decode. */
+const plainCell =
+  /<c r="([A-Z]+)\d+"(?: s="(\d+)")?(?: t="(\w+)")?(?:><v>([^<&\r]*)<\/v><\/c>|><is><t>([^<&\r]*)<\/t><\/is><\/c>|\/>)/y;
+
 /** Returns 27 for `AB12`. */
 function toColumn(reference: string): number {
   let number = 0;
-  for (let at = 0; reference.charCodeAt(at) >= 65; at++)
+  for (let at = 0; at < reference.length && reference.charCodeAt(at) >= 65; at++)
     number = number * 26 + (reference.charCodeAt(at) & 31);
   return number - 1;
 }
@@ -44,6 +48,7 @@ export function toRange(text: string): Range {
 export class SheetParser implements XmlListener {
   readonly #onCell: (cell: StoredCell) => void;
   readonly #onMerge: ((range: Range) => void) | undefined;
+  readonly #width: number;
   readonly #inline = new RichText();
   #row = -1;
   #column = -1;
@@ -51,21 +56,41 @@ export class SheetParser implements XmlListener {
   #cell: StoredCell | undefined;
   #element = '';
 
-  constructor(onCell: (cell: StoredCell) => void, onMerge?: (range: Range) => void) {
+  /** @param width how many columns to report; the others are not checked either */
+  constructor(width: number, onCell: (cell: StoredCell) => void, onMerge?: (range: Range) => void) {
+    this.#width = width;
     this.#onCell = onCell;
     this.#onMerge = onMerge;
   }
 
-  open(name: string, attributes: () => Attributes): void {
+  /** The landscape file has 9 million cells, too many to read tag by tag. */
+  readAhead(xml: string, start: number): number {
+    if (this.#cell !== undefined) return start;
+    for (let at = start; ; at = plainCell.lastIndex) {
+      plainCell.lastIndex = at;
+      if (this.#column >= this.#width) {
+        if (plainCell.test(xml)) continue;
+        return at;
+      }
+      const match = plainCell.exec(xml);
+      if (match === null) return at;
+      const cell = this.#openCell(match[1], match[2], match[3]);
+      cell.value = match[5] === undefined ? match[4] : decodeCodes(match[5]);
+      this.#count(cell.value ?? '');
+      this.#closeCell(cell);
+    }
+  }
+
+  open(name: string, attributes: Attributes): void {
     const cell = this.#cell;
     this.#element = name;
     if (cell === undefined) {
-      if (name === 'c') this.#openCell(attributes());
-      else if (name === 'row') this.#openRow(attributes());
-      else if (name === 'mergeCell') this.#onMerge?.(toRange(attributes()['ref'] ?? ''));
+      if (name === 'c') this.#cell = this.#openCell(attributes['r'], attributes['s'], attributes['t']);
+      else if (name === 'row') this.#openRow(attributes);
+      else if (name === 'mergeCell') this.#onMerge?.(toRange(attributes['ref'] ?? ''));
     } else if (name === 'v') cell.value = '';
     else if (name === 'f') {
-      const { t: type, ref } = attributes();
+      const { t: type, ref } = attributes;
       cell.formula = '';
       if (type === 'array') cell.range = ref;
     } else this.#inline.open(name);
@@ -74,8 +99,7 @@ export class SheetParser implements XmlListener {
   text(text: string): void {
     const cell = this.#cell;
     if (cell === undefined) return;
-    this.#rowLength += text.length;
-    if (this.#rowLength > maxRowLength) throw new Error(`row ${this.#row + 1} has more than 1 MiB of text`);
+    this.#count(text);
     if (this.#element === 'v') cell.value += text;
     else if (this.#element === 'f') cell.formula += text;
     else this.#inline.text(text);
@@ -89,6 +113,16 @@ export class SheetParser implements XmlListener {
     if (name === 'is') cell.value = this.#inline.take();
     if (name !== 'c') return;
     this.#cell = undefined;
+    this.#closeCell(cell);
+  }
+
+  #count(text: string): void {
+    this.#rowLength += text.length;
+    if (this.#rowLength > maxRowLength) throw new Error(`row ${this.#row + 1} has more than 1 MiB of text`);
+  }
+
+  #closeCell(cell: StoredCell): void {
+    if (cell.column >= this.#width) return;
     if (cell.type === 'str' && cell.value !== undefined) cell.value = decodeCodes(cell.value);
     if (cell.value || cell.formula !== undefined) this.#onCell(cell);
   }
@@ -102,12 +136,12 @@ export class SheetParser implements XmlListener {
     this.#rowLength = 0;
   }
 
-  #openCell({ r: reference, t: type = 'n', s: style = '0' }: Attributes): void {
+  #openCell(reference: string | undefined, style = '0', type = 'n'): StoredCell {
     const row = this.#row;
     const column = reference === undefined ? this.#column + 1 : toColumn(reference);
     if (row < 0 || column <= this.#column) throw new Error(`the cells of row ${row + 1} are out of order`);
     this.#column = column;
-    this.#cell = {
+    return {
       row,
       column,
       type,

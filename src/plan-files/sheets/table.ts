@@ -14,8 +14,12 @@ export interface Table {
   readonly sheet?: string | undefined;
   /** The first rows, among which the header must be. */
   readonly beginning: Rows;
-  /** Yields all rows from the first, including blank ones. */
-  batches(): AsyncIterable<Rows> | Iterable<Rows>;
+  /**
+   * Yields all rows from the first, including blank ones.
+   *
+   * @param width how many columns are needed. A sheet saves time by leaving out the others
+   */
+  batches(width?: number): AsyncIterable<Rows> | Iterable<Rows>;
 }
 
 /** A title and blank rows may stand above the header. */

@@ -206,6 +206,24 @@ test('a long sheet comes in small batches, whatever a link covers', async () => 
   expect(batches.flat(2)).toEqual(Array(20_000).fill('é & è'));
 });
 
+test('a cell says the same in its usual form as in any other', async () => {
+  const usual = `<row><c r="A1" s="1"><v>0.5</v></c><c r="B1" s="1"/><c><v>2</v></c><c r="D1" s="1" t="s"><v>0</v></c>
+    <c r="E1" t="inlineStr"><is><t>a_x0042_</t></is></c><c r="F1" t="str"><v>c_x0044_</v></c>
+    <!-- <c r="G1"><v>7</v></c> --><c r="H1" t="str"><v><![CDATA[<c r="I1"/>]]></v></c></row>`;
+  const parts = { strings: '<si><t>shared</t></si>', formats: ['0%'] };
+  const rows = [[number('50%'), '', number('2'), 'shared', 'aB', 'cD', '', '<c r="I1"/>']];
+  expect(await readSheet(usual, parts)).toEqual(rows);
+  expect(await readSheet(usual.replaceAll(/<c r="([A-F]1)"/g, "<c r='$1'"), parts)).toEqual(rows);
+});
+
+test('the first columns can be read without the others', async () => {
+  const content = `<row><c r="A1"><v>1</v></c><c r="B1"><v>2</v></c><c r="C1"><v>3</v></c><c r="D1"><v>4</v></c><c><v>5</v></c></row>
+    <row><c r="D2"><v>6</v></c></row><row><c r="B3"><v>7</v></c></row>`;
+  const [table] = (await openTables(toFile(pack({ sheets: [['', content]] })))) ?? [];
+  const rows = (await Array.fromAsync(table?.batches(2) ?? [])).flat();
+  expect(rows).toEqual([[number('1'), number('2')], [], ['', number('7')]]);
+});
+
 test('a workbook may be in a zip archive', async () => {
   const archive = new File([zipSync({ 'data/areas.xlsx': withCells(['A2']) })], 'areas.zip');
   expect(await openTables(archive)).toMatchObject([
@@ -234,6 +252,18 @@ test.each<[string, Uint8Array | string, string]>([
     'a text in row 1 is missing',
   ],
   ['an endless text', pack({ sheets: [['', ' '.repeat(3_000_000)]] }), 'more than 1 MiB'],
+  [
+    'an endless row',
+    pack({
+      sheets: [
+        [
+          '',
+          `<row>${[...'ABC'].map((at) => `<c r="${at}1"><v>${'1'.repeat(400_000)}</v></c>`).join('')}</row>`,
+        ],
+      ],
+    }),
+    'row 1 has more than 1 MiB',
+  ],
   ['endless nesting', pack({ sheets: [['', '<a>'.repeat(200)]] }), 'nested too deeply'],
   [
     'a value in the last column',

@@ -16,7 +16,7 @@ import type { ZipEntry } from './zip.ts';
 export interface Sheet {
   readonly name: string;
   /** Yields the rows, from row 1 of the spreadsheet to the last one with a value. */
-  batches(): AsyncIterable<Cell[][]>;
+  batches(width?: number): AsyncIterable<Cell[][]>;
 }
 
 const maxColumns = 2_000;
@@ -39,7 +39,7 @@ export async function readWorkbook(entries: readonly ZipEntry[], file: string): 
     const sheets: Sheet[] = [];
     for (const { name, entry } of workbook.sheets) {
       const merges = await survey(workbook, entry, nameTable({ file, sheet: name }), used);
-      sheets.push({ name, batches: () => streamRows(workbook, entry, merges) });
+      sheets.push({ name, batches: (width = maxColumns) => streamRows(workbook, entry, merges, width) });
     }
     return sheets;
   } catch (cause) {
@@ -87,7 +87,7 @@ async function survey(
     // Only the first cell of an array formula shows that the others have no result either.
     if (cell.range !== undefined && lacksResult(cell, workbook)) addRange(toRange(cell.range));
   };
-  await readXml(entry.read(), new SheetParser(addCell, addRange));
+  await readXml(entry.read(), new SheetParser(Infinity, addCell, addRange));
   used.cells += (lastRow + 1) * (lastColumn + 1);
   if (used.cells > maxCells)
     refuse(`ends in row ${lastRow + 1} and exceeds the limit of 50 million cells`, 'Save it as CSV.');
@@ -106,6 +106,7 @@ async function* streamRows(
   workbook: Workbook,
   entry: ZipEntry,
   merges: ReadonlyMap<number, readonly Range[]>,
+  width: number,
 ): AsyncGenerator<Cell[][], void, undefined> {
   let rows: Cell[][] = [];
   let row = 0;
@@ -125,7 +126,7 @@ async function* streamRows(
     row++;
     open = open.filter(({ range }) => range.bottom >= row);
   };
-  const parser = new SheetParser((stored) => {
+  const parser = new SheetParser(width, (stored) => {
     while (row < stored.row) endRow();
     pad(stored.column);
     cells.push(toCell(stored, workbook));
