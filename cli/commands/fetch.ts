@@ -149,8 +149,8 @@ export const fetchPlans = defineCommand(
     };
     let code = 0;
     for (const files of fetched) {
-      const read = () =>
-        runImport(files.paths, { ...options, states: files.states }, values.wait ? 'search' : 'quotes');
+      const ofFiles = { ...options, states: files.states, importCommand: files.command };
+      const read = () => runImport(files.paths, ofFiles, values.wait ? 'search' : 'quotes');
       code = Math.max(code, await readFetched(files, year, read));
       if (signal.aborted) return code;
     }

@@ -98,9 +98,11 @@ function describeFailures(failures: readonly Failed[], schedule: string, byHand:
     '',
     `Nothing was imported. ${schedule}`,
     'Run the command again to resume, or download what is missing into the current folder by hand and run:',
-    `  ${program} ${words.map(quote).join(' ')}`,
+    `  ${toCommandLine(words)}`,
   ].join('\n');
 }
+
+export const toCommandLine = (words: readonly string[]): string => `${program} ${words.map(quote).join(' ')}`;
 
 /** Quotes a word for a POSIX shell. */
 function quote(word: string): string {

@@ -1,7 +1,7 @@
 /** Downloads and checks the files of a plan year. Needs no running Planbase. */
 import { join } from 'node:path';
 import { unlessAborted } from '../../local/interrupt.ts';
-import { type ByHand, downloadAll } from './download-all.ts';
+import { type ByHand, downloadAll, toCommandLine } from './download-all.ts';
 import { listPlans } from './list-plans.ts';
 import type { FileSet } from './sources.ts';
 
@@ -17,6 +17,8 @@ export interface FetchOptions {
 /** The files of one import. */
 export interface Fetched {
   readonly paths: readonly string[];
+  /** The command line that reads the same files without downloading them. */
+  readonly command: string;
   /** Undefined for all. */
   readonly states: ReadonlySet<string> | undefined;
   /** HIOS IDs, by state. */
@@ -35,7 +37,8 @@ export async function fetchFiles(sets: readonly FileSet[], options: FetchOptions
     const rest = [...tables, ...byHand.options, ...(states ? ['--state', [...states].join()] : [])];
     const paths = await downloadAll(set, folder, { ...byHand, options: rest }, signal);
     const plans = await unlessAborted(signal, listPlans(join(folder, sources[0].name), year, set));
-    fetched.push({ paths: [...paths, ...tables], states, plans });
+    const command = toCommandLine([...byHand.command, ...paths, ...rest]);
+    fetched.push({ paths: [...paths, ...tables], command, states, plans });
   }
   return fetched;
 }

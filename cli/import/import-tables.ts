@@ -38,7 +38,7 @@ export async function importTables(
   const bar = new ProgressBar();
   if (options.search !== undefined && out === undefined && !options.dryRun)
     bar.at({ done: 0, total: undefined, text: 'Reading the files …' });
-  const report = new Report(`${paths[0]}.unreadable.ndjson`, bar, !options.dryRun);
+  const report = new Report(`${paths[0]}.unreadable.ndjson`, bar, !options.dryRun, options.importCommand);
   const read = () => report.watch(readSteps(files, reading));
   let code = 0;
   try {

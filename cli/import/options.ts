@@ -24,6 +24,8 @@ export interface ImportOptions extends Reading {
   readonly search?: SearchProgress | undefined;
   /** Learns each plan that a dry run would have stored. */
   readonly onUnwritten?: ((plan: Plan) => void) | undefined;
+  /** The `import` command line for the same files, if another command is running. Advice on its options needs it. */
+  readonly importCommand?: string | undefined;
   readonly org?: string | undefined;
   /** An absolute path. */
   readonly out?: string | undefined;

@@ -9,8 +9,11 @@ const remedies = {
   'remove-missing': 'To remove it, add --remove-missing',
 } as const;
 
-const afterRefusal =
-  'To remove what they lack, add --remove-missing. To keep it, import the files with --extract.';
+function adviseOnRefusal(importCommand: string | undefined): string {
+  const keep =
+    importCommand === undefined ? 'import the files with --extract.' : `run: ${importCommand} --extract`;
+  return `To remove what they lack, add --remove-missing. To keep it, ${keep}`;
+}
 
 export const describeNote = ({ text, remedy }: Note): string =>
   remedy === undefined ? text : `${text}. ${remedies[remedy]}`;
@@ -20,6 +23,7 @@ export class Report {
   readonly #cells: UnreadableCells;
   readonly #bar: ProgressBar;
   readonly #printsPlanNotes: boolean;
+  readonly #importCommand: string | undefined;
   /** With --strict, the files are read twice. */
   readonly #said = new Set<string>();
   #hasGaps = false;
@@ -27,11 +31,13 @@ export class Report {
   /**
    * @param path of the list of unreadable cells
    * @param printsPlanNotes false if they are printed with each plan's changes
+   * @param importCommand see `ImportOptions`
    */
-  constructor(path: string, bar: ProgressBar, printsPlanNotes: boolean) {
+  constructor(path: string, bar: ProgressBar, printsPlanNotes: boolean, importCommand?: string) {
     this.#cells = new UnreadableCells(path);
     this.#bar = bar;
     this.#printsPlanNotes = printsPlanNotes;
+    this.#importCommand = importCommand;
   }
 
   get hasCells(): boolean {
@@ -49,7 +55,7 @@ export class Report {
       if (step.kind === 'cell') this.#cells.add(step.cell);
       else if (step.kind === 'note' || step.kind === 'gap') this.#say(step.text);
       else if (step.kind === 'decision') this.#addDecision(step.decision);
-      else if (step.kind === 'refusal') this.#say(`${step.text} ${afterRefusal}`);
+      else if (step.kind === 'refusal') this.#say(`${step.text} ${adviseOnRefusal(this.#importCommand)}`);
       if (step.kind === 'gap' || step.kind === 'refusal') this.#hasGaps = true;
       yield step;
     }

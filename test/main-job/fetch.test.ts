@@ -231,6 +231,9 @@ test('a corrected archive withdraws a county, and an insurer once that is confir
     );
   const { code, errors } = await runFetch(['2026', '--state', 'NJ']);
   expect([code, errors]).toEqual([1, expect.stringContaining('--remove-missing')]);
+  expect(errors).toMatch(
+    /run: \.\/dev import \S+newjerseysbepuf2026\.zip .* --replace .* --state NJ --extract\n/,
+  );
   expect((await listPremiums()).flat()).toEqual([400, 500, 400, 500]);
   expect((await runFetch(['2026', '--state', 'NJ', '--remove-missing', '--wait'])).code).toBe(0);
   expect(await listPremiums()).toEqual([[500], []]);
