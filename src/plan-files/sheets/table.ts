@@ -44,12 +44,15 @@ export async function openTables(file: NamedFile): Promise<readonly Table[] | un
   return delimiter === undefined ? undefined : [await openCsv(read, name, delimiter)];
 }
 
-async function openIfZip(file: Blob, name: string): Promise<ZipEntry[] | undefined> {
-  const mark = toHex(new Uint8Array(await file.slice(0, 4).arrayBuffer()));
+const toBytes = async (file: Blob | Uint8Array): Promise<Uint8Array> =>
+  file instanceof Uint8Array ? file : new Uint8Array(await file.arrayBuffer());
+
+async function openIfZip(file: Blob | Uint8Array, name: string): Promise<ZipEntry[] | undefined> {
+  const mark = toHex(await toBytes(file.slice(0, 4)));
   if (mark === '504b0304' || mark === '504b0506') return await openZip(file, name);
   if (mark !== 'd0cf11e0') return undefined;
   // Excel keeps a workbook with a password in the container of its old format.
-  if (new TextDecoder('utf-16le').decode(await file.arrayBuffer()).includes('EncryptedPackage'))
+  if (new TextDecoder('utf-16le').decode(await toBytes(file)).includes('EncryptedPackage'))
     throw new ExplainedError(
       `${name} is password-protected. Open it in Excel, remove the password, and save it.`,
     );
@@ -100,7 +103,8 @@ async function openInnerWorkbook(entry: ZipEntry, name: string): Promise<Table[]
     bytes.set(chunk, length);
     length += chunk.length;
   }
-  return await openWorkbook((await openIfZip(new Blob([bytes]), name)) ?? [], name);
+  // A blob would be a second copy, and Bun streams it in huge chunks, each of which is unpacked at once.
+  return await openWorkbook((await openIfZip(bytes, name)) ?? [], name);
 }
 
 const openCsv = (read: () => Chunks, name: string, delimiter: string): Promise<Table> =>

@@ -1,5 +1,11 @@
 /** Reads the entries of a zip archive as streams. A workbook is such an archive, too. */
-import { BlobReader, configure, type FileEntry, ZipReader } from '@zip.js/zip.js/lib/zip-core-custom.js';
+import {
+  BlobReader,
+  configure,
+  type FileEntry,
+  Uint8ArrayReader,
+  ZipReader,
+} from '@zip.js/zip.js/lib/zip-core-custom.js';
 import { toReason } from '../../lib/error-reason.ts';
 import { ExplainedError } from '../../lib/explained-error.ts';
 import { type Chunks, readStream } from './decode.ts';
@@ -25,9 +31,10 @@ export interface ZipEntry {
  *
  * @throws {ExplainedError} if it is damaged, too large, or has a password
  */
-export async function openZip(archive: Blob, name: string): Promise<ZipEntry[]> {
+export async function openZip(archive: Blob | Uint8Array, name: string): Promise<ZipEntry[]> {
+  const source = archive instanceof Uint8Array ? new Uint8ArrayReader(archive) : new BlobReader(archive);
   // Some programs write headers that disagree in harmless ways. Sizes and checksums are still compared.
-  const reader = new ZipReader(new BlobReader(archive), { strictness: 'tolerant' });
+  const reader = new ZipReader(source, { strictness: 'tolerant' });
   const files: FileEntry[] = [];
   try {
     for await (const entry of reader.getEntriesGenerator()) {
