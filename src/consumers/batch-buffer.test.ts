@@ -120,8 +120,10 @@ test('retries failed groups with their new messages, the latest failure last', a
   const buffer = newBuffer(delivery('a'), delivery('b'), delivery('c'));
   const retries = new Retries();
   expect(retries.isEmpty).toBe(true);
-  retries.record(await buffer.take(3), toGroups('a', 'b'));
-  expect(retries.dueMs).toBeGreaterThan(performance.now());
+  const taken = await buffer.take(3);
+  const beforeMs = performance.now();
+  retries.record(taken, toGroups('a', 'b'));
+  expect(retries.dueMs).toBeGreaterThan(beforeMs + 1);
   buffer.add(delivery('a'));
   expect(keys(retries.absorb(toGroups('b', 'd')))).toEqual(['d']);
   const tried = retries.next(1, buffer);

@@ -30,7 +30,7 @@ test('a change has its operation, its author and the resulting plan', async () =
     item('replace', replaced.revision, replaced.plan),
     item('delete', removed, null),
   ]);
-  for (const { at } of items) expect(Math.abs(Date.now() - Date.parse(at))).toBeLessThan(60_000);
+  for (const { at } of items) expect(Date.parse(at)).toBeWithin(performance.timeOrigin, Date.now() + 1_000);
 });
 
 test('all pages together have every change once', async () => {

@@ -74,9 +74,10 @@ test('stores positions separately for each index, and for stores with different 
 
 test('adds up repairs and keeps the result of shards that were not compared', async () => {
   expect(await sinceDriftMs(store)).toBe(Number.POSITIVE_INFINITY);
+  const beforeMs = Date.now();
   await writeDrift(store, { buckets: 3, documents: 1, plans: 2, behind: 0, repairs: 2 });
   await writeDrift(store, { documents: 0, plans: 0, behind: 5, repairs: 1 });
-  expect(await sinceDriftMs(store)).toBeLessThan(10_000);
+  expect(await sinceDriftMs(store)).toBeLessThanOrEqual(Date.now() - beforeMs + 1_000);
   expect(await store.redis.hgetall('{planbase}:drift')).toMatchObject({
     buckets: '3',
     documents: '0',

@@ -81,11 +81,10 @@ describe('an objectId that a commit removed', () => {
 
   test('can be used by others after an hour', async () => {
     await create('p', 'a.example');
+    const beforeMs = Date.now();
     await remove('p', 'a.example');
     const [, ends = ''] = await store.redis.zrange('{planbase}:reserved:ends', '0', '-1', 'WITHSCORES');
-    const leftMs = Number(ends) / 1_000 - Date.now();
-    expect(leftMs).toBeGreaterThan(3_590_000);
-    expect(leftMs).toBeLessThanOrEqual(3_601_000);
+    expect(Number(ends) / 1_000 - 3_600_000).toBeWithin(beforeMs - 1_000, Date.now() + 1_000);
     await store.redis.hset('{planbase}:reserved', 'p', `${Date.now() * 1_000} a.example`);
     await store.redis.zadd('{planbase}:reserved:ends', Date.now() * 1_000, 'p');
     expect((await attempt('p', 'b.example')).outcome).toBe('committed');

@@ -13,11 +13,12 @@ test('reports a pause until it ends', async () => {
   const reporter = new StallReporter(parts, 'part');
   const sinceMs = Date.now();
   reporter.begin('one');
+  const begunByMs = Date.now();
   reporter.begin('two');
   await until('the pause is reported', 20_000, async () => (await readPauses(store)).length === 1);
   const [pause] = await readPauses(store);
   expect(pause).toMatchObject({ part: 'part', process: expect.stringMatching(/:[0-9]+$/) });
-  expect(Math.abs((pause?.sinceMs ?? 0) - sinceMs)).toBeLessThan(1_000);
+  expect(pause?.sinceMs).toBeWithin(sinceMs, begunByMs + 1);
   await reporter.end();
   expect(await readPauses(store)).toEqual([]);
 });
