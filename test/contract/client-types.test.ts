@@ -1,9 +1,8 @@
 import { expect, test } from 'bun:test';
 import { join } from 'node:path';
 import openapiTS, { astToString } from 'openapi-typescript';
+import { readSnippets } from '../clients/snippets.ts';
 import { makeFolder } from '../support/at-end.ts';
-import { api } from '../support/planbase.ts';
-import { readSnippets } from './snippets.ts';
 
 const begin = `
 import createClient from 'openapi-fetch';
@@ -65,7 +64,7 @@ await client.POST('/v1/imports', {
 const folder = makeFolder(import.meta.dir);
 
 test('the types that openapi-typescript makes by default accept correct programs, and no others', async () => {
-  const types = await openapiTS(new URL('/openapi.json', api), { silent: true });
+  const types = await openapiTS(Bun.pathToFileURL('src/routes/generated/openapi.json'), { silent: true });
   await Bun.write(join(folder, 'planbase.ts'), astToString(types));
   const files = Object.keys(programs).map((name) => join(folder, `${name}.ts`));
   await Promise.all(Object.values(programs).map(([program], i) => Bun.write(files[i] ?? '', program)));
