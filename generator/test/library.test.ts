@@ -1,28 +1,24 @@
 import { expect, test } from 'bun:test';
 import { join } from 'node:path';
-import ts from 'typescript';
 import { contract, example, generateLibrary, handlers, writeFiles } from './library.ts';
 
 const root = join(example, '../..');
 const generated = await generateLibrary();
 
-/** Returns the diagnostics of tsc, with the project's own settings. */
-function diagnose(paths: readonly string[]): string[] {
-  const { config } = ts.readConfigFile(`${root}/tsconfig.json`, ts.sys.readFile);
-  const { options } = ts.parseJsonConfigFileContent({ ...config, files: [], include: [] }, ts.sys, root);
-  // The folder of the files has no node_modules.
-  const located = { ...options, types: [], paths: { elysia: [`${root}/node_modules/elysia`] } };
-  return ts
-    .getPreEmitDiagnostics(ts.createProgram(paths, located))
-    .map(
-      ({ file, messageText }) => `${file?.fileName}: ${ts.flattenDiagnosticMessageText(messageText, '\n')}`,
-    );
-}
-
 test('generates code that compiles', async () => {
-  await using written = await writeFiles(new Map([...generated, ['use.ts', handlers]]));
-  const unused = ['routes/routes.ts', 'routes/client.ts', 'index/mapping.ts', 'index/tree.ts'];
-  expect(diagnose(['use.ts', ...unused].map((name) => `${written.folder}/${name}`))).toEqual([]);
+  const config = {
+    extends: `${root}/tsconfig.json`,
+    // The folder of the files has no node_modules.
+    compilerOptions: { types: [], paths: { elysia: [`${root}/node_modules/elysia`] } },
+    include: [],
+    files: ['use.ts', 'routes/routes.ts', 'routes/client.ts', 'index/mapping.ts', 'index/tree.ts'],
+  };
+  await using written = await writeFiles(
+    new Map([...generated, ['use.ts', handlers], ['tsconfig.json', JSON.stringify(config)]]),
+  );
+  const compiler = `${root}/node_modules/@typescript/native/bin/tsc`;
+  const { exitCode, stdout } = await Bun.$`node ${compiler} -p ${written.folder}`.nothrow().quiet();
+  expect([exitCode, `${stdout}`]).toEqual([0, '']);
 });
 
 test('validates plain text responses and keeps their media type parameters', () => {

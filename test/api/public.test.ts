@@ -6,7 +6,7 @@ import { startApi, startRole } from '../support/role.ts';
 
 const org = `public-${unique()}.example`;
 const headers = await authorize({ org });
-const open = await startRole('api', { PUBLIC_ORG: org });
+const open = await startRole('api', { PUBLIC_ORG: org, AUTH_ORGS: 'on' });
 afterAll(open.stop);
 
 const premiums = [{ ratingArea: 1, zipCodes: { '48225': ['75835'] }, prices: { '0': 300 } }];
@@ -70,7 +70,7 @@ test.each(['asOf', '%61sOf'])('an earlier state needs a token (%s)', async (name
 });
 
 test.each(['on', 'off'])('with AUTH_ORGS=%s, only the public organization is visible', async (setting) => {
-  const { url } = await startApi({ PUBLIC_ORG: org, AUTH_ORGS: setting });
+  const { url } = setting === 'on' ? open : await startApi({ PUBLIC_ORG: org, AUTH_ORGS: setting });
   expect(await read(`${url}/v1/plans/${ours.objectId}`)).toEqual(ours);
   expect(await read(`${url}/v1/plans/${theirs.objectId}`)).toMatchObject({ status: 404 });
   expect(await read(`${url}/v1/plans`)).toMatchObject({ items: [{ objectId: ours.objectId }] });

@@ -73,8 +73,10 @@ test('during writes, documents that somebody else changes, removes or adds are r
   const writing = keepWriting(planbase);
   for (const [i, change] of changes.entries()) await change(indexed[i] ?? expect.unreachable());
   await until('the index is repaired', waitMs, async () => {
+    // The search is cheap, and an audit is not.
+    expect((await search({ query: { term: { copay } } }, index)).total).toBe(0);
     expect((await planbase.audit()).findings).toEqual([]);
-    return (await search({ query: { term: { copay } } }, index)).total === 0;
+    return true;
   });
   await planbase.expectConsistent(await writing.stop());
 });

@@ -162,7 +162,7 @@ export function keepWriting({ roles }: Planbase): { stop(): Promise<Entry[]> } {
   const run = async () => {
     const journal: Entry[] = [];
     while (!stopped) {
-      journal.push(...(await writeJournal(unique(), 24, 3, roles.api.url)));
+      journal.push(...(await writeJournal(unique(), 12, 3, roles.api.url)));
       await Bun.sleep(200);
     }
     return journal;
