@@ -22,12 +22,12 @@ export interface Suite {
   readonly name: string;
   /** A command counts as one check. `tests` are folders of test files, whose tests are counted one by one. */
   readonly runs: { readonly command: readonly string[] } | { readonly tests: readonly string[] };
-  /** How long it should take on two cores. A longer run is reported, and stopped only after several times as long. */
+  /** How long it should take on two cores, next to other suites and with its `*.ci.test.ts` files. A longer run is reported, and stopped only after several times as long. */
   readonly budgetS: number;
   /** Whether it runs against the test instance, whose addresses are in the environment. */
   readonly needsEngines: boolean;
   readonly lane: Lane;
-  /** Whether it runs only when it is named or with `--all`. Single long files are named `*.long.test.ts`. */
+  /** Whether all its tests are long, like the files `*.long.test.ts`. See `Scope` for when they run. */
   readonly long?: boolean;
   /** Of the suites with a turn, a run with `--all` takes those whose turn it is by its seed; `--everything` takes all. */
   readonly turn?: 0 | 1 | 2 | 3;
@@ -61,25 +61,25 @@ export const suites: readonly Suite[] = [
   command('arrows', 30, ['npm', 'run', '--silent', 'arrows']),
   command('generated', 30, ['bun', 'generator/main.ts', 'generate', '--check']),
   tests('contract', 60, ['test/contract'], { tools: [oasdiff] }),
-  tests('unit', 120, ['src', 'generator', 'local', 'cli', 'workshop', 'load'], { tools: [jsonSchemaSuite] }),
+  tests('unit', 150, ['src', 'generator', 'local', 'cli', 'workshop', 'load'], { tools: [jsonSchemaSuite] }),
   tests('patterns', 90, ['test/patterns'], { long: true }),
-  tests('published', 60, ['test/published'], { programs: ['chromium'] }),
+  tests('published', 120, ['test/published'], { programs: ['chromium'] }),
   tests('model', 240, ['model'], { long: true }),
   // It starts its own Redis, which is installed with the other engines.
   onEngines('store', 60, { lane: 'background', isRepeated: true }),
   // It needs an index without other plans.
-  onEngines('main-job', 20, { isRepeated: true }),
+  onEngines('main-job', 60, { isRepeated: true }),
   onEngines('engine-faults', 240, { long: true }),
-  onEngines('search', 60, { lane: 'stacks' }),
+  onEngines('search', 90, { lane: 'stacks' }),
   onEngines('crash-points', 400, { lane: 'stacks', long: true }),
-  onEngines('self-repair', 60, { lane: 'stacks' }),
-  onEngines('rebuild', 60, { lane: 'stacks' }),
+  onEngines('self-repair', 90, { lane: 'stacks' }),
+  onEngines('rebuild', 90, { lane: 'stacks' }),
   onEngines('audit', 60, { lane: 'instance' }),
-  onEngines('messages', 60, { lane: 'instance', isRepeated: true }),
+  onEngines('messages', 90, { lane: 'instance', isRepeated: true }),
   onEngines('identity', 120, { lane: 'stacks' }),
   onEngines('operations', 120, { lane: 'stacks', long: true }),
   onEngines('durability', 90, { lane: 'instance' }),
-  onEngines('upgrade', 60, { lane: 'stacks' }),
+  onEngines('upgrade', 150, { lane: 'stacks' }),
   onEngines('projections', 60, { lane: 'instance' }),
   onEngines('api', 60, { lane: 'instance', programs: ['nginx'] }),
   onEngines('observability', 60, { lane: 'instance' }),
@@ -88,8 +88,8 @@ export const suites: readonly Suite[] = [
   // As `cache`.
   onEngines('properties', 60, { lane: 'background' }),
   onEngines('extremes', 120, { lane: 'instance' }),
-  onEngines('docs', 60, { lane: 'instance', programs: ['chromium'] }),
-  onEngines('explorer', 60, { lane: 'instance', programs: ['chromium'], long: true }),
+  onEngines('docs', 90, { lane: 'instance', programs: ['chromium'] }),
+  onEngines('explorer', 240, { lane: 'instance', programs: ['chromium'], long: true }),
   onEngines('same-answers', 60, { lane: 'instance', programs: ['chromium'] }),
   onEngines('clients', 60, { lane: 'instance', programs: ['jq', 'python3'] }),
   {

@@ -3,7 +3,7 @@ import { testElasticsearchVariable } from '../../local/endpoints.ts';
 import { nodeCountVariable, openInstance } from '../../local/instance.ts';
 import { onInterrupt } from '../../local/interrupt.ts';
 import { defineCommand } from '../../src/commands/command.ts';
-import { type Chosen, chooseSuites, hasLong } from '../suites/choose.ts';
+import { browserSuites, type Chosen, chooseSuites, hasLong } from '../suites/choose.ts';
 import { runLanes, runOnEngines, skipped } from '../suites/run-lanes.ts';
 import { summarise } from '../suites/summary.ts';
 import { suites } from '../suites.ts';
@@ -11,8 +11,16 @@ import { type EngineSet, engineSets } from '../tools/newer-engines.ts';
 
 const repeatedNames = suites.filter(({ isRepeated }) => isRepeated).map(({ name }) => name);
 
-/** Their long tests stop no Elasticsearch node, so one is enough. */
-const browserSuites = ['docs', 'explorer'];
+/**
+ * Saves CPU time in runs without heavy tests. They start hundreds of Bun processes, which end too soon to repay most of
+ * the work of its optimizing compilers.
+ */
+const light = {
+  [nodeCountVariable]: '1',
+  BUN_JSC_useFTLJIT: '0',
+  BUN_JSC_thresholdForOptimizeAfterWarmUp: '20000',
+  BUN_JSC_thresholdForOptimizeSoon: '20000',
+};
 
 export const test = defineCommand(
   'test',
@@ -24,12 +32,13 @@ export const test = defineCommand(
     operands: [
       [
         '[suite or file…]',
-        `Names of suites, or test files. Suites: ${suites.map(({ name }) => name).join(', ')}. Default: all but the ` +
-          'long ones.',
+        `Names of suites, or test files. Suites: ${suites.map(({ name }) => name).join(', ')}. Default: the tests ` +
+          'that fit in five minutes.',
       ],
     ],
     options: {
-      all: { text: 'Also run the long tests.' },
+      ci: { text: 'Also run the *.ci.test.ts files and the long tests of the web interface, as CI does.' },
+      all: { text: 'Like --ci, but with all long tests.' },
       everything: {
         text: 'Like --all, but with every long suite and case instead of a seeded sample.',
       },
@@ -46,12 +55,13 @@ export const test = defineCommand(
       'newer-engines': {
         text: `Also run the chosen ${repeatedNames.join(', ')} tests on each of those sets.`,
       },
-      browser: { text: 'Also run the long tests of the web interface.' },
+      browser: { text: 'Same as --ci.' },
       elasticsearch: { value: 'URL', text: 'Use this Elasticsearch, which must have no indices.' },
     },
     exitCodes: '1 if anything failed.',
     examples: [
       'test',
+      'test --ci',
       'test --all',
       'test --everything',
       'test contract unit',
@@ -63,7 +73,8 @@ export const test = defineCommand(
     const { all, everything, seed, minutes, name, elasticsearch } = values;
     const engines = values.engines === undefined ? undefined : toEngineSet(values.engines);
     const startByMs = minutes === undefined ? Number.POSITIVE_INFINITY : toMs(minutes);
-    const chosen = chooseSuites(operands, all || everything, openInstance('test', env).root);
+    const scope = all || everything ? 'all' : values.ci || values.browser ? 'ci' : 'default';
+    const chosen = chooseSuites(operands, scope, openInstance('test', env).root);
     const signal = onInterrupt();
     const caseSeed = seed === undefined ? String(Math.floor(Math.random() * 1e9)) : toSeed(seed);
     const variables = {
@@ -76,10 +87,8 @@ export const test = defineCommand(
     const isDue = ({ suite: { turn } }: Chosen) =>
       everything || turn === undefined || turn === Number(caseSeed) % 4;
     const run = (some: readonly Chosen[], set: EngineSet | undefined, startMs?: number) => {
-      const nodes = some.some((each) => hasLong(each) && !browserSuites.includes(each.suite.name))
-        ? {}
-        : { [nodeCountVariable]: '1' };
-      const testEnv = { ...env, ...variables, ...nodes };
+      const isHeavy = some.some((each) => hasLong(each) && !browserSuites.includes(each.suite.name));
+      const testEnv = { ...env, ...variables, ...(!isHeavy && light) };
       const instance = openInstance('test', testEnv);
       const testRun = { instance, env: testEnv, signal, name, startByMs: startMs };
       return set === undefined ? runLanes(some, testRun) : runOnEngines(set, some, testRun);
@@ -89,15 +98,6 @@ export const test = defineCommand(
     if (values['newer-engines']) {
       const repeated = usual.filter(({ suite }) => suite.isRepeated);
       for (const set of engineSets) if (set !== engines) results.push(...(await run(repeated, set)));
-    }
-    if (values.browser && operands.length === 0 && extra.length === 0) {
-      const long = chooseSuites([], true, openInstance('test', env).root).filter(({ isExtra }) => isExtra);
-      results.push(
-        ...(await run(
-          long.filter(({ suite }) => browserSuites.includes(suite.name)),
-          engines,
-        )),
-      );
     }
     // The long tests get an instance without the plans of the others, because audits and rebuilds read all plans.
     results.push(

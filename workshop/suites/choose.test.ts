@@ -1,19 +1,42 @@
 import { expect, test } from 'bun:test';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { chooseSuites } from './choose.ts';
+import { Glob } from 'bun';
+import { chooseSuites, type Scope } from './choose.ts';
 
 const root = join(import.meta.dir, '..', '..');
-const listNames = (operands: readonly string[], all = false) =>
-  chooseSuites(operands, all, root).map(({ suite }) => suite.name);
+const listNames = (operands: readonly string[], scope: Scope = 'default') =>
+  chooseSuites(operands, scope, root).map(({ suite }) => suite.name);
+const listFiles = (chosen: ReturnType<typeof chooseSuites>) => chosen.flatMap(({ files }) => files);
+
+test('the default run takes one pass through the finder in a browser', () => {
+  expect(listFiles(chooseSuites([], 'default', root))).toContain('test/published/page.test.ts');
+});
+
+test('CI runs the default tests, every file that is left to it, and no long tests but those in a browser', async () => {
+  const commands = (await Bun.file(join(root, '.ci/run')).text()).match(/\.\/dev test.*/g);
+  expect(commands).toEqual(['./dev test --ci --newer-engines', './dev test --ci']);
+
+  const find = (pattern: string) => [...new Glob(pattern).scanSync({ cwd: root })];
+  const left = readdirSync(root, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && !/^(\.|node_modules)/.test(entry.name))
+    .flatMap(({ name }) => find(`${name}/**/*.ci.test.ts`));
+  expect(left).not.toEqual([]);
+  const inBrowser = [...find('test/docs/*.long.test.ts'), ...find('test/explorer/*.test.ts')];
+  const [byDefault, inCi] = [chooseSuites([], 'default', root), chooseSuites([], 'ci', root)];
+  expect(listFiles(inCi).toSorted()).toEqual([...listFiles(byDefault), ...left, ...inBrowser].toSorted());
+  expect(listNames([], 'ci')).toEqual(expect.arrayContaining(listNames([])));
+  expect(listNames([], 'ci')).not.toContain('chaos');
+  expect(listFiles(chooseSuites([], 'all', root))).toEqual(expect.arrayContaining(listFiles(inCi)));
+});
 
 test('long suites and files run only with --all, after all others, or by name', () => {
   expect(listNames([])).not.toContain('fuzz');
   expect(listNames(['fuzz'])).toEqual(['fuzz']);
   const steps = 'test/crash-points/steps.long.test.ts';
-  const listFiles = (chosen: ReturnType<typeof chooseSuites>) => chosen.flatMap(({ files }) => files);
-  expect(listFiles(chooseSuites([], false, root))).not.toContain(steps);
-  expect(listFiles(chooseSuites(['crash-points'], false, root))).toContain(steps);
-  const all = chooseSuites([], true, root);
+  expect(listFiles(chooseSuites([], 'default', root))).not.toContain(steps);
+  expect(listFiles(chooseSuites(['crash-points'], 'default', root))).toContain(steps);
+  const all = chooseSuites([], 'all', root);
   expect(listFiles(all).toSorted()).toEqual([...new Set(listFiles(all))].toSorted());
   const extra = all.slice(all.findIndex(({ isExtra }) => isExtra));
   expect(extra.every(({ isExtra }) => isExtra)).toBe(true);
@@ -22,7 +45,7 @@ test('long suites and files run only with --all, after all others, or by name', 
 });
 
 test('chooses a single test file, with or without a line number', () => {
-  const chosen = chooseSuites(['./test/store/commit.test.ts:12', 'types'], false, root);
+  const chosen = chooseSuites(['./test/store/commit.test.ts:12', 'types'], 'default', root);
   expect(chosen.map(({ suite, files }) => [suite.name, files])).toEqual([
     ['types', []],
     ['store', ['test/store/commit.test.ts']],

@@ -7,30 +7,45 @@ export interface Chosen {
   readonly suite: Suite;
   /** Test files, relative to the project; empty for a suite that is a command. */
   readonly files: readonly string[];
-  /** Whether it runs only because of `--all`. */
+  /** Whether these are long tests that were not named. */
   readonly isExtra: boolean;
   /** Name of the newer engines that it runs on; undefined for Debian's. */
   readonly engines?: string;
 }
 
 /**
- * Chooses suites by operands, which are names of suites or test files. Without operands, chooses all suites without
- * their long files; with `all`, long suites and long files follow. Throws a CliError for an unknown operand.
+ * What runs without operands. Each scope includes the previous one.
+ *
+ * - `default`: what fits in five minutes.
+ * - `ci`: also the files `*.ci.test.ts`, and then the long tests of the `browserSuites`.
+ * - `all`: also the other long suites and files.
+ */
+export type Scope = 'default' | 'ci' | 'all';
+
+/** The suites of the server's pages. Their long tests stop no Elasticsearch node. */
+export const browserSuites = ['docs', 'explorer'];
+
+/**
+ * Chooses suites by operands, which are names of suites or test files, or else by the scope. Throws a CliError for an
+ * unknown operand.
  *
  * @param root folder of the project
  */
-export function chooseSuites(operands: readonly string[], all: boolean, root: string): Chosen[] {
+export function chooseSuites(operands: readonly string[], scope: Scope, root: string): Chosen[] {
   if (operands.length === 0) {
+    const isInScope = (file: string) => scope !== 'default' || !file.endsWith('.ci.test.ts');
     const choose = (isExtra: boolean) =>
       suites
         .map((suite) => {
           const isChosen = (file: string) => (suite.long === true || isLong(file)) === isExtra;
-          return { suite, files: listFiles(suite, root).filter(isChosen), isExtra };
+          return { suite, files: listFiles(suite, root).filter(isInScope).filter(isChosen), isExtra };
         })
         .filter(({ suite, files }) =>
           'command' in suite.runs ? (suite.long === true) === isExtra : files.length > 0,
         );
-    return all ? [...choose(false), ...choose(true)] : choose(false);
+    if (scope === 'default') return choose(false);
+    const long = choose(true).filter(({ suite }) => scope === 'all' || browserSuites.includes(suite.name));
+    return [...choose(false), ...long];
   }
   const wanted = operands.map((operand) => operand.replace(/^\.\//, '').replace(/:\d+$/, ''));
   const chosen = suites
@@ -54,7 +69,7 @@ export function chooseSuites(operands: readonly string[], all: boolean, root: st
 
 const isLong = (file: string): boolean => file.endsWith('.long.test.ts');
 
-/** Whether a suite or one of its files runs only with `--all` or by name. */
+/** Whether the suite or one of its files is long. */
 export function hasLong({ suite, files }: Chosen): boolean {
   return suite.long === true || files.some(isLong);
 }

@@ -1,0 +1,90 @@
+import { expect } from 'bun:test';
+import { toReason } from '../../src/lib/error-reason.ts';
+import { until } from '../support/planbase.ts';
+import {
+  expectFeed,
+  expectHistory,
+  expectNoDifferences,
+  expectPlans,
+  expectReplay,
+  expectRestorableBackup,
+  latest,
+  request,
+  untilComplete,
+} from './checks.ts';
+import { type RecordedStore, type releases, restore } from './store.ts';
+
+/** Checks that processes of the recorded commit that still run cannot write any more. */
+async function expectRejected({ library, names, redis }: RecordedStore): Promise<void> {
+  const load = redis.store.redis.function('LOAD', `#!lua name=${library}\n`);
+  expect(await load.catch(toReason)).toContain('already exists');
+  const commit = redis.store.redis.fcall(`${library}_commit`, 1, names.state);
+  expect(await commit.catch(toReason)).toStartWith('READONLY');
+}
+
+async function readDeadLetters(base: string): Promise<string[]> {
+  const response = await request(base, 'GET', '/v1/dead-letters');
+  const { items } = (await response.json()) as { items: { queue: string; objectId: string }[] };
+  return items.map(({ queue, objectId }) => `${queue} ${objectId}`);
+}
+
+/** Checks that a list finds a recorded plan by its benefit, with the premium of its rates. */
+async function expectPremium(base: string): Promise<void> {
+  const query = 'planYear=2026&county=48201&age=40&validOn=2026-01-01&service=visit';
+  const response = await request(base, 'GET', `/v1/plans?${query}`);
+  expect(await response.json()).toMatchObject({ items: [{ objectId: 'has-benefits', premium: 511.46 }] });
+}
+
+/** Checks that the recorded store of a release opens whole, and takes writes. */
+export async function expectOpens({ format, file }: (typeof releases)[number]): Promise<void> {
+  await using store = await restore(file);
+  const { url } = await store.start('api');
+  // The recorded history lacks this change and the later ones, so the stream still has them.
+  const known = store.changes.find(({ plan }) => plan === 'rejected-by-history');
+  if (known === undefined) throw new Error('the recorded store is incomplete');
+  await expectFeed(store, url, known);
+  await expectPlans(store, url);
+  await expectReplay(store, 'every-operation', 'first key');
+  await expectReplay(store, 'created-twice', 'second key');
+  await expectReplay(store, 'b:3', 'third key');
+  if (format === 1) await expectRejected(store);
+
+  await Promise.all(
+    (['relay', 'search-consumer', 'history-consumer'] as const).map((role) => store.start(role)),
+  );
+  expect((await readDeadLetters(url)).toSorted()).toEqual([
+    'history rejected-by-history',
+    'search rejected-by-search',
+  ]);
+  expect((await request(url, 'POST', '/v1/dead-letter-redrives')).status).toBe(202);
+  await until('no dead letter is left', 60_000, async () => (await readDeadLetters(url)).length === 0);
+  await untilComplete(store);
+  await expectHistory(store, url);
+  if (format >= 3) await expectPremium(url);
+  await expectRestorableBackup(store);
+
+  for (const { plan, revision, body } of latest(store).filter(({ body }) => body !== '')) {
+    const headers = {
+      'content-type': 'application/merge-patch+json',
+      'if-match': `"${revision}"`,
+      // The recorded history has no place for it.
+      'on-behalf-of': 'somebody',
+    };
+    const path = `/v1/plans/${encodeURIComponent(plan)}`;
+    // The objects that a plan gives up must leave the index, too.
+    const change = { planType: 'written after the upgrade', linkedPlanServices: [] };
+    const written = await request(url, 'PATCH', path, change, headers);
+    expect([written.status, await written.json()]).toEqual([200, { ...JSON.parse(body), ...change }]);
+  }
+  // Another plan can have them.
+  const giver = latest(store).find(({ body }) => body.includes('"linkedService"'));
+  const given = JSON.parse(giver?.body ?? '');
+  const heir = {
+    ...given,
+    objectId: 'heir',
+    planCostShares: { ...given.planCostShares, objectId: 'heir-costs' },
+  };
+  expect((await request(url, 'POST', '/v1/plans', heir)).status).toBe(201);
+  await untilComplete(store);
+  await expectNoDifferences(store);
+}
