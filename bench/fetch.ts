@@ -74,13 +74,22 @@ async function runFetch(place: Place, archives: Archives, option: string) {
   });
   place.started.defer(async () => child.kill());
   const errors: { text: string; afterS: number }[] = [];
+  let peakMiB = 0;
   for await (const text of child.stderr.pipeThrough(new TextDecoderStream())) {
     process.stderr.write(text);
     errors.push({ text, afterS: (performance.now() - beganMs) / 1_000 });
+    peakMiB = Math.max(peakMiB, await readPeakMiB(child.pid));
   }
   if ((await child.exited) !== 0) throw new Error('fetch did not succeed');
-  const usage = child.resourceUsage();
-  return { errors, cpuS: Number(usage?.cpuTime.total) / 1e6, peakMiB: (usage?.maxRSS ?? 0) / 1_048_576 };
+  return { errors, cpuS: Number(child.resourceUsage()?.cpuTime.total) / 1e6, peakMiB };
+}
+
+/** Returns 0 once the process has ended. Its `maxRSS` would be that of this process, if that is higher. */
+async function readPeakMiB(pid: number): Promise<number> {
+  const status = await Bun.file(`/proc/${pid}/status`)
+    .text()
+    .catch(() => '');
+  return Number(/^VmHWM:\s*(\d+)/m.exec(status)?.[1] ?? 0) / 1_024;
 }
 
 /** Returns the required files, with a table of rating areas as the landscape file. */
