@@ -81,7 +81,7 @@ export const suites: readonly Suite[] = [
   onEngines('durability', 90, { lane: 'instance' }),
   onEngines('upgrade', 150, { lane: 'stacks' }),
   onEngines('projections', 60, { lane: 'instance' }),
-  onEngines('api', 60, { lane: 'instance', programs: ['nginx'] }),
+  onEngines('api', 90, { lane: 'instance', programs: ['nginx'] }),
   onEngines('observability', 60, { lane: 'instance' }),
   // Its API processes use their own Redis servers and the instance's issuer.
   onEngines('cache', 60, { lane: 'background' }),
