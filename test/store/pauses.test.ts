@@ -18,7 +18,8 @@ test('reports a pause until it ends', async () => {
   await until('the pause is reported', 20_000, async () => (await readPauses(store)).length === 1);
   const [pause] = await readPauses(store);
   expect(pause).toMatchObject({ part: 'part', process: expect.stringMatching(/:[0-9]+$/) });
-  expect(pause?.sinceMs).toBeWithin(sinceMs, begunByMs + 1);
+  // It is converted to the clock of Redis, whose offset is an estimate.
+  expect(pause?.sinceMs).toBeWithin(sinceMs - 1_000, begunByMs + 1_000);
   await reporter.end();
   expect(await readPauses(store)).toEqual([]);
 });
