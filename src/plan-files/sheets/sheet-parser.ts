@@ -1,6 +1,6 @@
 /** Finds the cells in the XML of a sheet, as they are stored. */
 import { decodeCodes, RichText } from './workbook-parts.ts';
-import type { Attributes, XmlListener } from './xml-parser.ts';
+import type { Attributes, XmlListener } from './xml.ts';
 
 /** Rows and columns count from 0 here. */
 export interface StoredCell {
@@ -28,6 +28,7 @@ const maxRowLength = 2 ** 20;
 /** A cell as spreadsheets write nearly all: without a prefix, formula, rich text, or anything to decode. */
 const plainCell =
   /<c r="([A-Z]+)\d+"(?: s="(\d+)")?(?: t="(\w+)")?(?:><v>([^<&\r]*)<\/v><\/c>|><is><t>([^<&\r]*)<\/t><\/is><\/c>|\/>)/y;
+const nextPlainCell = new RegExp(plainCell, 'g');
 
 /** Returns 27 for `AB12`. */
 function toColumn(reference: string): number {
@@ -63,6 +64,11 @@ export class SheetParser implements XmlListener {
     this.#onMerge = onMerge;
   }
 
+  findAhead(xml: string, start: number): number | undefined {
+    nextPlainCell.lastIndex = start;
+    return nextPlainCell.exec(xml)?.index;
+  }
+
   /** The landscape file has 9 million cells, too many to read tag by tag. */
   readAhead(xml: string, start: number): number {
     if (this.#cell !== undefined) return start;
@@ -81,16 +87,18 @@ export class SheetParser implements XmlListener {
     }
   }
 
-  open(name: string, attributes: Attributes): void {
+  open(name: string, attributes: () => Attributes): void {
     const cell = this.#cell;
     this.#element = name;
     if (cell === undefined) {
-      if (name === 'c') this.#cell = this.#openCell(attributes['r'], attributes['s'], attributes['t']);
-      else if (name === 'row') this.#openRow(attributes);
-      else if (name === 'mergeCell') this.#onMerge?.(toRange(attributes['ref'] ?? ''));
+      if (name === 'c') {
+        const { r: reference, s: style, t: type } = attributes();
+        this.#cell = this.#openCell(reference, style, type);
+      } else if (name === 'row') this.#openRow(attributes());
+      else if (name === 'mergeCell') this.#onMerge?.(toRange(attributes()['ref'] ?? ''));
     } else if (name === 'v') cell.value = '';
     else if (name === 'f') {
-      const { t: type, ref } = attributes;
+      const { t: type, ref } = attributes();
       cell.formula = '';
       if (type === 'array') cell.range = ref;
     } else this.#inline.open(name);

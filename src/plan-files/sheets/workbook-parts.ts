@@ -1,7 +1,6 @@
 /** Reads what the sheets of a workbook share. ECMA-376, part 1, chapter 18 describes the format. */
 import { ExplainedError } from '../../lib/explained-error.ts';
-import { isTrue, readXml } from './xml.ts';
-import { type Attributes, decodeXml, type XmlListener } from './xml-parser.ts';
+import { type Attributes, decodeXml, isTrue, readXml, type XmlListener } from './xml.ts';
 import type { ZipEntry } from './zip.ts';
 
 export interface Workbook {
@@ -35,7 +34,7 @@ export async function readParts(entries: readonly ZipEntry[], file: string): Pro
   };
   const list = async (path: string, ...names: string[]) => {
     const found = new Map(names.map((name): [string, Attributes[]] => [name, []]));
-    await read(path, { open: (name, attributes) => found.get(name)?.push(attributes) });
+    await read(path, { open: (name, attributes) => found.get(name)?.push(attributes()) });
     return [...found.values()];
   };
   const listRelations = async (from: string) => {
@@ -138,7 +137,7 @@ function collectFormats(formats: string[]): XmlListener {
     open(name, attributes) {
       if (name === 'numFmts' || name === 'cellXfs') section = name;
       if (section === '') return;
-      const { numFmtId = '0', formatCode = 'General' } = attributes;
+      const { numFmtId = '0', formatCode = 'General' } = attributes();
       if (name === 'numFmt') custom.set(numFmtId, decodeXml(formatCode));
       if (name === 'xf') formats.push(custom.get(numFmtId) ?? findBuiltInFormat(Number(numFmtId)));
     },
