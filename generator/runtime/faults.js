@@ -80,10 +80,11 @@ function correctDay(detail, value, { keyword, instancePath }) {
 function hasLongPath(value, length) {
   if (length > maxPathLength) return true;
   if (Array.isArray(value)) return value.some((item) => isNested(item) && hasLongPath(item, length));
-  // Most objects have only plain values, whose names need not be read.
-  if (!Object.values(value).some(isNested)) return false;
+  // Prices by age have only plain values, and reading their names would make a string of each.
+  if (0 in value && !Object.values(value).some(isNested)) return false;
   for (const name in value) {
-    if (isNested(value[name]) && hasLongPath(value[name], length + name.length)) return true;
+    const member = value[name];
+    if (isNested(member) && hasLongPath(member, length + name.length)) return true;
   }
   return false;
 }

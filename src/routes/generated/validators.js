@@ -255,10 +255,11 @@ function hasLongPath(value, length) {
     return true;
   if (Array.isArray(value))
     return value.some((item) => isNested(item) && hasLongPath(item, length));
-  if (!Object.values(value).some(isNested))
+  if (0 in value && !Object.values(value).some(isNested))
     return false;
   for (const name in value) {
-    if (isNested(value[name]) && hasLongPath(value[name], length + name.length))
+    const member = value[name];
+    if (isNested(member) && hasLongPath(member, length + name.length))
       return true;
   }
   return false;
