@@ -1,6 +1,7 @@
 /** What a household pays for a year of care in a plan's first network tier. Amounts are in cents. */
 import { takeShare, toCents } from '../money.ts';
-import type { BenefitTerms, Limits, PlanCard } from '../rating/rate-card.ts';
+import type { Limits, PlanCard } from '../rating/rate-card.ts';
+import { findTariff, notCovered, type Phase, type Tariff } from './tariff.ts';
 
 /** One person's use of one service, `count` times in a row. */
 export interface Use {
@@ -25,9 +26,6 @@ export const sumCareCost = ({ deductible, copay, coinsurance, notCovered }: Care
 
 /** A separate drug deductible applies to these. A `medical-service-drug` is given by a doctor, and paid like the visit. */
 export const isDrug = (code: string): boolean => /(^|-)drugs(-|$)/.test(code);
-
-const notCovered: BenefitTerms = { covered: false };
-const noCharge: BenefitTerms = { covered: true, copay: 0, deductibleApplies: 'no' };
 
 /** What is left of a deductible or an out-of-pocket maximum, for the family and for the person whose turn it is. */
 class Balance {
@@ -84,7 +82,8 @@ export class CareLedger {
   readonly #medical: Balance;
   readonly #drugs: Balance;
   readonly #outOfPocket: Balance;
-  #visits = new Map<string, number>();
+  /** The person's visits so far, for the few services whose terms depend on that. */
+  #visits: Map<string, number> | undefined;
 
   constructor({ limits, benefits }: Pick<PlanCard, 'limits' | 'benefits'>, householdSize: number) {
     const open = (name: keyof typeof familyNames) => {
@@ -98,53 +97,58 @@ export class CareLedger {
   }
 
   nextPerson(): void {
-    for (const balance of [this.#medical, this.#drugs, this.#outOfPocket]) balance.nextPerson();
-    this.#visits = new Map();
+    this.#medical.nextPerson();
+    this.#drugs.nextPerson();
+    this.#outOfPocket.nextPerson();
+    this.#visits = undefined;
   }
 
   /** Whether the plan says what a service costs. */
   hasTerms(service: string): boolean {
-    return this.#findBenefit(service) !== undefined;
+    return this.#findTariff(service) !== undefined;
   }
 
   /** Returns false, and adds nothing, if the plan does not say what the service costs. */
   add(use: Use): boolean {
     const { service } = use;
-    const benefit = this.#findBenefit(service);
-    if (benefit === undefined) return false;
-    const [deductible, maximum] = [this.#findDeductible(service), this.#findMaximum(benefit)];
-    let done = this.#visits.get(service) ?? 0;
+    const tariff = this.#findTariff(service);
+    if (tariff === undefined) return false;
+    const deductible = this.#findDeductible(service);
+    const maximum = this.#findMaximum(tariff);
+    const isCounted = tariff.phases.length > 1;
+    let done = isCounted ? (this.#visits?.get(service) ?? 0) : 0;
     const end = done + use.count;
-    while (done < end) {
-      const { terms, until } = findPhase(benefit, done);
-      done += pay(this.cost, terms, use, Math.min(until, end) - done, deductible, maximum);
+    for (const phase of tariff.phases) {
+      const until = Math.min(phase.until, end);
+      while (done < until) done += pay(this.cost, phase, use, until - done, deductible, maximum);
     }
-    this.#visits.set(service, end);
+    if (isCounted) this.#visits = (this.#visits ?? new Map()).set(service, end);
     return true;
   }
 
   /** Returns the copay if the next `count` uses cost no more than that, whatever their price. */
   findPlainCopay(service: string, count: number): number | undefined {
-    const benefit = this.#findBenefit(service);
-    if (benefit === undefined) return undefined;
+    const tariff = this.#findTariff(service);
     // The last use has the worst terms.
-    const { terms } = findPhase(benefit, (this.#visits.get(service) ?? 0) + count - 1);
-    const hasDeductible = terms.deductibleApplies !== 'no' && this.#findDeductible(service).left > 0;
-    const isPlain = this.#findMaximum(benefit)?.left === 0 || !(hasDeductible || terms.coinsurance);
-    return terms.covered && isPlain ? toCents(benefit.copay ?? 0) : undefined;
+    const end = (this.#visits?.get(service) ?? 0) + count;
+    const phase = tariff?.phases.find(({ until }) => end <= until);
+    if (tariff === undefined || !phase?.isCovered) return undefined;
+    const hasDeductible = phase.hasDeductible && this.#findDeductible(service).left > 0;
+    const isPlain = this.#findMaximum(tariff)?.left === 0 || !(hasDeductible || phase.coinsurance);
+    return isPlain ? tariff.copay : undefined;
   }
 
-  #findBenefit(service: string): BenefitTerms | undefined {
+  #findTariff(service: string): Tariff | undefined {
     const benefit = service === 'over-the-counter' ? notCovered : this.#benefits[service];
-    return benefit !== undefined && hasPrice(benefit) ? benefit : undefined;
+    return benefit && findTariff(benefit);
   }
 
   #findDeductible(service: string): Balance {
     return this.#drugs !== this.#medical && isDrug(service) ? this.#drugs : this.#medical;
   }
 
-  #findMaximum(benefit: BenefitTerms): Balance | undefined {
-    return benefit.isExcludedFromOutOfPocketLimit ? undefined : this.#outOfPocket;
+  #findMaximum(tariff: Tariff): Balance | undefined {
+    return tariff.countsTowardMaximum ? this.#outOfPocket : undefined;
   }
 }
 
@@ -165,54 +169,35 @@ export function priceCare(
   return ledger.cost;
 }
 
-function hasPrice({ covered, copay, coinsurance, deductibleApplies, copayVisits }: BenefitTerms): boolean {
-  if (!covered) return true;
-  if (deductibleApplies === undefined) return false;
-  return copay !== undefined || (coinsurance !== undefined && copayVisits === undefined);
-}
-
-/** Returns the terms for a person who has had `done` visits, and up to which visit they hold. */
-function findPhase(benefit: BenefitTerms, done: number): { terms: BenefitTerms; until: number } {
-  const { limit, freeVisits = 0, copayVisits, copay = 0, coinsurance, deductibleApplies } = benefit;
-  const isLimited = limit?.unit === 'visit' && (limit.period === 'year' || limit.period === 'benefit period');
-  const covered = isLimited ? Math.floor(limit.quantity) : Infinity;
-  if (!benefit.covered || done >= covered) return { terms: notCovered, until: Infinity };
-  if (done < freeVisits) return { terms: noCharge, until: Math.min(freeVisits, covered) };
-  if (copayVisits === undefined) return { terms: benefit, until: covered };
-  if (done < freeVisits + copayVisits) {
-    return { terms: { ...noCharge, copay }, until: Math.min(freeVisits + copayVisits, covered) };
-  }
-  // A copay that is not filed as "after deductible" was for the first visits, and coinsurance now takes its place.
-  const keepsCopay = deductibleApplies === 'first' || coinsurance === undefined;
-  return { terms: { ...benefit, deductibleApplies: 'first', copay: keepsCopay ? copay : 0 }, until: covered };
-}
-
 /**
  * Pays for the next visit, and for up to `most` visits in all while they cost the same, so that the work does not grow
  * with `count`. Returns how many it has paid for.
  */
 function pay(
   cost: CareCost,
-  terms: BenefitTerms,
+  phase: Phase,
   use: Use,
   most: number,
   deductible: Balance,
   maximum: Balance | undefined,
 ): number {
   const { price } = use;
-  if (!terms.covered) {
+  if (!phase.isCovered) {
     cost.notCovered += most * price;
     return most;
   }
-  const { deductibleApplies, coinsurance = 0, maxCopayDays = Infinity, maxCoinsurance = Infinity } = terms;
-  const copay = toCents(terms.copay ?? 0) * (terms.per === 'day' ? Math.min(use.days, maxCopayDays) : 1);
+  const copay = phase.copay * Math.min(use.days, phase.maxCopayDays);
   const untilMaximum = maximum?.left ?? Infinity;
   const cap = Math.min(price, untilMaximum);
-  const copayFirst = deductibleApplies === 'first' ? 0 : Math.min(copay, cap);
-  const toDeductible = deductibleApplies === 'no' ? 0 : Math.min(deductible.left, cap - copayFirst);
+  const copayFirst = phase.isCopayFirst ? Math.min(copay, cap) : 0;
+  const toDeductible = phase.hasDeductible ? Math.min(deductible.left, cap - copayFirst) : 0;
   const toCopay = Math.min(copay, cap - toDeductible);
   const fixed = toDeductible + toCopay;
-  const toCoinsurance = Math.min(takeShare(price - fixed, coinsurance), toCents(maxCoinsurance), cap - fixed);
+  const toCoinsurance = Math.min(
+    takeShare(price - fixed, phase.coinsurance),
+    phase.maxCoinsurance,
+    cap - fixed,
+  );
   const total = fixed + toCoinsurance;
 
   const times = Math.min(most, countTimes(toDeductible, deductible.left), countTimes(total, untilMaximum));
