@@ -56,7 +56,8 @@ paths:
         Returns the plans that match all given filters. Results come from the search index, which lags writes by about a
         second; send a `Change-Token` to include a write, unless the index rejected that plan. Plans written while you
         paginate are neither repeated nor skipped, unless the write changes the property that you sort by. For a
-        consistent snapshot, use `searchPlans` with `paged`.
+        consistent snapshot, use `searchPlans` with `paged`. A list that is sorted by a cost, without facets or further
+        filters, comes from memory instead, and also has the plans that the index lacks.
       security:
         - oauth: ['plans:read']
       parameters:
@@ -3712,8 +3713,8 @@ components:
         needsZipCode:
           type: boolean
           description: >-
-            True on the first page if you sent `county` without `zipCode`, and some plans are sold in only part of the
-            county or have rates that vary within it.
+            True on the first page if you sent `county` without `zipCode`, and some plans of the requested years are
+            sold in only part of the county or have rates that vary within it.
         facets:
           type: object
           description: The most frequent values by field. Only with `facets`.

@@ -25,8 +25,5 @@ const partOf = (county: string): Query => ({ prefix: { 'premiums.places': `${cou
 export const soldIn = (county: string): Query =>
   nested({ bool: { should: [{ term: { 'premiums.places': county } }, partOf(county)] } });
 
-/** Matches plans that are sold in a part of a county, or at other rates there. */
-export const soldInPartOf = (county: string): Query => nested(partOf(county));
-
 /** Matches plans that are sold in a state, given by the first two digits of its counties. */
 export const soldInState = (fips: string): Query => nested({ prefix: { 'premiums.places': fips } });

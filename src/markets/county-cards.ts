@@ -1,18 +1,25 @@
-import { measureRateCard, type RateCard, toPlanCard, toRateCard } from '../plan/rating/rate-card.ts';
+import type { Rates } from '../plan/rating/premium.ts';
+import { listRatesIn } from '../plan/rating/rate-card.ts';
 import type { Change } from './change.ts';
 import type { Entry, Source } from './entry.ts';
 import { findPlans, maxCardBytes, maxCountyPlans, readPlans, TooManyPlans } from './find-plans.ts';
 import { noYear } from './sale.ts';
-import type { SharedCards } from './shared-cards.ts';
+import { measureRateCard, type SharedCards, type StoredCard, type StoredRateCard } from './shared-cards.ts';
+
+const none: ReadonlyMap<string, unknown> = new Map();
 
 /** The rate cards of one county and year. */
 export class CountyCards implements Entry {
   readonly #shared: SharedCards;
   readonly #county: string;
   readonly #planYear: number;
-  readonly plans = new Map<string, RateCard>();
   readonly places: readonly string[];
-  #list: readonly RateCard[] | undefined;
+  /** Their shared cards say which counties have them. */
+  readonly plans = none;
+  /** In the order of their ids. For the whole country, maps would take several times the memory of the cards. */
+  #cards: StoredRateCard[] = [];
+  /** Whether a request may hold `#cards`, which then must not change. */
+  #isListed = false;
   #cardBytes = 0;
   bytes = 0;
 
@@ -24,10 +31,10 @@ export class CountyCards implements Entry {
   }
 
   /** Returns the same list until a plan changes. */
-  list(): readonly RateCard[] {
+  list(): readonly StoredRateCard[] {
     this.#checkSize();
-    this.#list ??= [...this.plans.values()];
-    return this.#list;
+    this.#isListed = true;
+    return this.#cards;
   }
 
   async load(source: Source): Promise<void> {
@@ -35,42 +42,74 @@ export class CountyCards implements Entry {
     await findPlans(source, this.#county, this.#planYear, (id) => {
       const card = this.#shared.get(id);
       if (card === undefined) unread.push(id);
-      else this.#set(id, toRateCard(card, this.#county));
+      else this.#put(this.#shared.useAgain(card), listRatesIn(card.rates, this.#county));
     });
-    await readPlans(source, unread, (id, plan) => {
-      this.#set(id, plan && toRateCard(toPlanCard(plan), this.#county));
+    await readPlans(source, unread, (_id, version) => {
+      if (version === undefined) return;
+      const card = this.#shared.use(version);
+      this.#put(card, listRatesIn(card.rates, this.#county));
       this.#checkSize();
     });
+    // Frees the room that the list has kept for growing.
+    this.#cards = this.#cards.slice();
   }
 
   apply(change: Change): void {
-    this.#set(change.id, change.rateCardIn(this.#county));
+    this.#remove(change.id);
+    if (change.version === undefined || change.sale?.planYear !== this.#planYear) return;
+    if (!change.places.has(this.#county)) return;
+    const card = this.#shared.use(change.version);
+    this.#put(card, change.pickRatesIn(card.rates, this.#county));
   }
 
   release(): void {
-    for (const id of this.plans.keys()) this.#shared.release(id);
+    for (const { plan } of this.#cards) this.#shared.release(plan.objectId);
   }
 
-  #set(id: string, card: RateCard | undefined): void {
-    const before = this.plans.get(id);
-    if (before !== undefined) {
-      this.plans.delete(id);
-      this.#shared.release(id);
-      this.#count(before, -1);
+  /** Takes over a use of a card whose plan the county does not have yet. */
+  #put(plan: StoredCard, rates: readonly Rates[]): void {
+    if (rates.length === 0 || (plan.planYear ?? noYear) !== this.#planYear) {
+      this.#shared.release(plan.objectId);
+      return;
     }
-    if (card === undefined || (card.plan.planYear ?? noYear) !== this.#planYear) return;
-    this.plans.set(id, card);
-    this.#shared.use(card.plan);
+    const card = this.#shared.toRateCard(plan, rates);
+    this.#open().splice(this.#findPosition(plan.objectId), 0, card);
     this.#count(card, 1);
   }
 
-  #count(card: RateCard, sign: 1 | -1): void {
-    this.bytes += sign * (64 + measureRateCard(card));
+  #remove(id: string): void {
+    const at = this.#findPosition(id);
+    const card = this.#cards[at];
+    if (card?.plan.objectId !== id) return;
+    this.#open().splice(at, 1);
+    this.#shared.release(id);
+    this.#count(card, -1);
+  }
+
+  /** Returns the cards for a change. */
+  #open(): StoredRateCard[] {
+    if (this.#isListed) this.#cards = this.#cards.slice();
+    this.#isListed = false;
+    return this.#cards;
+  }
+
+  /** Returns where a plan is, or would be. */
+  #findPosition(id: string): number {
+    let [low, high] = [0, this.#cards.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((this.#cards[middle]?.plan.objectId ?? id) < id) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+
+  #count(card: StoredRateCard, sign: 1 | -1): void {
+    this.bytes += sign * measureRateCard(card);
     this.#cardBytes += sign * card.plan.bytes;
-    this.#list = undefined;
   }
 
   #checkSize(): void {
-    if (this.plans.size > maxCountyPlans || this.#cardBytes > maxCardBytes) throw new TooManyPlans();
+    if (this.#cards.length > maxCountyPlans || this.#cardBytes > maxCardBytes) throw new TooManyPlans();
   }
 }

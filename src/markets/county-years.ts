@@ -2,10 +2,15 @@ import type { Change } from './change.ts';
 import type { Entry, Source } from './entry.ts';
 import { findPlans } from './find-plans.ts';
 
+/** A year's other plans are only known to exist. When all of these have left it, the entry must be loaded again. */
+const maxPlansOfYear = 16;
+
 /** The years for which plans are sold in a county. */
 export class CountyYears implements Entry {
   readonly #county: string;
+  /** Some plans of each year. */
   readonly plans = new Map<string, number>();
+  readonly #years = new Map<number, { known: number; hasOthers: boolean }>();
   readonly places: readonly string[];
   bytes = 0;
 
@@ -14,24 +19,45 @@ export class CountyYears implements Entry {
     this.places = [county];
   }
 
+  get isStale(): boolean {
+    return this.#years.values().some(({ known }) => known === 0);
+  }
+
   /** Newest first. */
   list(): number[] {
-    return [...new Set(this.plans.values())].sort((a, b) => b - a);
+    return [...this.#years.keys()].sort((a, b) => b - a);
   }
 
   async load(source: Source): Promise<void> {
-    await findPlans(source, this.#county, undefined, (id, year) => this.#set(id, year));
+    await findPlans(source, this.#county, undefined, (id, year) => this.#add(id, year));
   }
 
   apply({ id, sale, places }: Change): void {
-    this.#set(id, places.has(this.#county) ? sale?.planYear : undefined);
+    this.#remove(id);
+    if (sale !== undefined && places.has(this.#county)) this.#add(id, sale.planYear);
   }
 
-  #set(id: string, year: number | undefined): void {
-    const bytes = 80 + id.length;
-    if (this.plans.delete(id)) this.bytes -= bytes;
-    if (year === undefined) return;
+  #add(id: string, year: number): void {
+    const counts = this.#years.get(year) ?? { known: 0, hasOthers: false };
+    this.#years.set(year, counts);
+    if (counts.known >= maxPlansOfYear) {
+      counts.hasOthers = true;
+      return;
+    }
+    counts.known += 1;
     this.plans.set(id, year);
-    this.bytes += bytes;
+    this.bytes += measure(id);
+  }
+
+  #remove(id: string): void {
+    const year = this.plans.get(id);
+    const counts = year === undefined ? undefined : this.#years.get(year);
+    if (year === undefined || counts === undefined) return;
+    this.plans.delete(id);
+    this.bytes -= measure(id);
+    counts.known -= 1;
+    if (counts.known === 0 && !counts.hasOthers) this.#years.delete(year);
   }
 }
+
+const measure = (id: string): number => 160 + id.length;

@@ -25,10 +25,12 @@ export interface Source extends Engines {
 export interface Entry {
   /** An estimate of its memory, without shared plan cards; 0 if it is empty. Once loaded, only `apply` changes it. */
   readonly bytes: number;
-  /** `apply` gets the changes of plans that have one of these among their `Change.places`. */
+  /** `apply` gets the changes of plans that have one of these among their `Change.places`, or in their shared card. */
   readonly places: readonly string[];
-  /** It also gets those of the plans that the entry has, by id. */
+  /** It also gets those of these plans, by id. */
   readonly plans: Pick<ReadonlyMap<string, unknown>, 'has' | 'keys'>;
+  /** Whether a change has left it unable to answer, so that it must be loaded again. */
+  readonly isStale?: boolean;
   load(source: Source): Promise<void>;
   /** During the load, it gets every change. */
   apply(change: Change): void;

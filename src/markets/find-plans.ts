@@ -2,11 +2,11 @@ import { findCountyPlans } from '../es/lists/county-plans.ts';
 import type { PageBounds } from '../es/pages.ts';
 import { Failure } from '../lib/failure.ts';
 import { inGroups } from '../lib/groups.ts';
-import type { Plan } from '../plan/types.ts';
 import { readUnindexed } from '../store/markets.ts';
 import { readPlan } from '../store/reads.ts';
 import type { Source } from './entry.ts';
 import { isSoldIn, noYear, toSale } from './sale.ts';
+import type { PlanVersion } from './shared-cards.ts';
 
 /** In one year, counting each variant. One search returns no more. */
 export const maxCountyPlans = 9_999;
@@ -14,7 +14,7 @@ export const maxCountyPlans = 9_999;
 export const maxPlansOfAllYears = 60_000;
 /** Bounds the memory that one load takes, whatever the size of the cache. */
 export const maxCardBytes = 128 * 1024 * 1024;
-/** Bounds the stored plans that a load holds in memory, and the time for which it keeps other requests waiting. */
+/** A load holds two batches of stored plans in memory, and keeps other requests waiting for one. */
 const batchSize = 16;
 
 export class TooManyPlans extends Failure {
@@ -47,7 +47,7 @@ export async function findPlans(
   const { store, search, org, changed, unindexed } = source;
   const ids = await unindexed.listIds(() => readUnindexed(store, org), changed);
   const unread = [...ids].filter((id) => !unindexed.has(id));
-  await readPlans(source, unread, (id, plan) => unindexed.set(id, toSale(plan)));
+  await readPlans(source, unread, (id, version) => unindexed.set(id, toSale(version?.plan)));
 
   const maxPlans = planYear ? maxCountyPlans : maxPlansOfAllYears;
   const years = new Map<string, number>();
@@ -76,15 +76,23 @@ export async function findPlans(
 export async function readPlans(
   { store, org, changed, signal }: Source,
   ids: readonly string[],
-  take: (id: string, plan: Plan | undefined) => void,
+  take: (id: string, version: PlanVersion | undefined) => void,
 ): Promise<void> {
   const caller = { org, all: org === undefined };
-  for (const batch of inGroups(ids, batchSize)) {
+  const batches = [...inGroups(ids, batchSize)];
+  const read = (batch: readonly string[] = []) => Promise.all(batch.map((id) => readPlan(store, caller, id)));
+  signal.throwIfAborted();
+  let next = read(batches[0]);
+  for (const [at, batch] of batches.entries()) {
+    const stored = await next;
     signal.throwIfAborted();
-    const stored = await Promise.all(batch.map((id) => readPlan(store, caller, id)));
+    // Redis reads the next plans while these are parsed. If `take` throws, nobody waits for them.
+    next = read(batches[at + 1]);
+    next.catch(() => {});
     for (const [index, id] of batch.entries()) {
-      const body = stored[index]?.body;
-      if (!changed.has(id)) take(id, body === undefined ? undefined : JSON.parse(body));
+      const found = stored[index];
+      if (!changed.has(id))
+        take(id, found && { plan: JSON.parse(found.body), revision: Number(found.revision) });
     }
   }
 }

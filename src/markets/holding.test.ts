@@ -1,7 +1,8 @@
 import { expect, test } from 'bun:test';
 import plan from '../../test/fixtures/plan.json' with { type: 'json' };
-import { toPlanCard, toRateCard } from '../plan/rating/rate-card.ts';
+import { listRatesIn, toPlanCard } from '../plan/rating/rate-card.ts';
 import { Change } from './change.ts';
+import { CountyCards } from './county-cards.ts';
 import { CountyYears } from './county-years.ts';
 import { Holding } from './holding.ts';
 
@@ -22,7 +23,8 @@ const makeEntry = (bytes, load = async () => {}) => ({
   },
 });
 
-const soldIn = (...counties) => new Change('plan', { planYear: 2027, premiums: [{ counties }] });
+const soldIn = (...counties) =>
+  new Change('plan', { plan: { planYear: 2027, premiums: [{ counties }] }, revision: 1 });
 
 test('keeps few empty entries, which never displace others', async () => {
   const holding = makeHolding();
@@ -83,12 +85,75 @@ test('a change visits only the counties in which the plan is or was sold', async
   expect(holding.bytes).toBe(emptyBytes);
 });
 
-test('a change has the same rate cards as a load', () => {
+test('a change has the same rates as a load', () => {
   const premiums = [
     { ratingArea: 1, counties: ['48001', '48003', '48003'], zipCodes: { 48001: ['758'] } },
     { ratingArea: 2, counties: ['48003'], zipCodes: { 48005: ['759'] } },
   ];
-  const change = new Change('plan', { ...plan, premiums });
+  const change = new Change('plan', { plan: { ...plan, premiums }, revision: 1 });
+  const { rates } = toPlanCard({ ...plan, premiums });
   for (const county of ['48001', '48003', '48005', '48007'])
-    expect(change.rateCardIn(county)).toEqual(toRateCard(toPlanCard({ ...plan, premiums }), county));
+    expect(change.pickRatesIn(rates, county)).toEqual(listRatesIn(rates, county));
+});
+
+test('counties share cards and their parts, keep a list that a request holds, and free everything', async () => {
+  const holding = makeHolding();
+  class Empty extends CountyCards {
+    async load() {}
+  }
+  const counties = ['48001', '48003', '48005'].map((county) => new Empty(holding.cards, county, 2027));
+  for (const [at, entry] of counties.entries()) await load(holding, `${at}`, entry);
+  const emptyBytes = holding.bytes;
+  const write = (objectId, revision, price, planYear = 2027) => {
+    const premiums = [
+      { ratingArea: 1, counties: ['48001', '48003'], prices: { 0: price } },
+      { ratingArea: 2, counties: ['48005'], prices: { 0: 2 * price } },
+    ];
+    const benefits = [{ objectId: `${objectId}/x`, code: 'x-ray', covered: true, copay: 5 }];
+    holding.apply(
+      new Change(objectId, { plan: { ...plan, objectId, planYear, premiums, benefits }, revision }),
+    );
+  };
+  const describe = (cards) => cards.map(({ plan, rates }) => [plan.objectId, rates[0].byAge[0]]);
+  write('b', 1, 100);
+  write('a', 2, 100);
+  const [first, second, third] = counties.map((each) => each.list());
+  expect(first[0]).toBe(second[0]);
+  expect(first[0].plan.rates).toBe(first[1].plan.rates);
+  expect(first[0].plan.benefits['x-ray']).toBe(first[1].plan.benefits['x-ray']);
+
+  write('a', 3, 150);
+  expect(describe(third)).toEqual([
+    ['a', 200_00],
+    ['b', 200_00],
+  ]);
+  expect(describe(counties[2].list())).toEqual([
+    ['a', 300_00],
+    ['b', 200_00],
+  ]);
+  write('a', 4, 150, 2028);
+  expect(describe(counties[0].list())).toEqual([['b', 100_00]]);
+  holding.apply(new Change('b', undefined));
+  expect(holding.bytes).toBe(emptyBytes);
+});
+
+test('the years of a county are loaded again once it is unknown whether one of them still has plans', async () => {
+  const holding = makeHolding();
+  class Empty extends CountyYears {
+    async load() {}
+  }
+  await load(holding, 'years', new Empty('48001'));
+  const write = (id, planYear) =>
+    holding.apply(new Change(id, planYear && { plan: { planYear, premiums: [{ counties: ['48001'] }] } }));
+  const ids = Array.from({ length: 17 }, (_, at) => `${at}`);
+  for (const id of ids) write(id, 2027);
+  write('other', 2026);
+  for (const id of ids) write(id, 2027);
+  expect(holding.find('years', false).list()).toEqual([2027, 2026]);
+  write('other', undefined);
+  for (const id of ids.slice(0, 15)) write(id, undefined);
+  expect(holding.find('years', false).list()).toEqual([2027]);
+  write('15', undefined);
+  expect(holding.find('years', false)).toBeUndefined();
+  expect(holding.bytes).toBe(0);
 });

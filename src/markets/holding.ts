@@ -1,3 +1,4 @@
+import { listSoldCounties } from '../plan/document/stated-rates.ts';
 import type { Change } from './change.ts';
 import type { Engines, Entry } from './entry.ts';
 import { type Demand, LoadQueue, stillLoading } from './load-queue.ts';
@@ -65,7 +66,10 @@ export class Holding {
 
   find(key: string, isAnonymous: boolean): Entry | undefined {
     const kept = this.#kept.get(key);
-    if (kept === undefined) return undefined;
+    if (kept === undefined || kept.entry.isStale) {
+      this.#drop(key);
+      return undefined;
+    }
     this.#kept.delete(key);
     this.#kept.set(key, kept);
     kept.isAnonymous &&= isAnonymous;
@@ -83,11 +87,12 @@ export class Holding {
 
   apply(change: Change): void {
     this.#unindexed.noteChange(change.id);
+    const formerPlaces = listSoldCounties({ premiums: this.cards.get(change.id)?.rates ?? [] });
     for (const { entry, changed } of this.#loads) {
       changed.add(change.id);
       entry.apply(change);
     }
-    this.#keptBytes += this.#watchers.apply(change);
+    this.#keptBytes += this.#watchers.apply(change, formerPlaces);
   }
 
   /** Drops an entry, or else what only loads need. Returns whether that has freed anything. */
@@ -142,7 +147,7 @@ export class Holding {
         await entry.load({ ...this.#engines, org: this.#org, changed, unindexed: this.#unindexed, signal });
         // What was read may be ahead of the tail, which would then take the entry back in time.
         await this.#owner.catchUp();
-        if (load.isStale) continue;
+        if (load.isStale || entry.isStale) continue;
         this.#keep(key, entry, demand.isAnonymous);
         return entry;
       } finally {

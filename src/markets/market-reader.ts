@@ -1,6 +1,5 @@
 import { inTurns } from '../lib/in-turns.ts';
 import { loadZipCodes } from '../places/load-zip-codes.ts';
-import type { RateCard } from '../plan/rating/rate-card.ts';
 import type { Markets } from '../quoting/markets.ts';
 import { CountyCards } from './county-cards.ts';
 import { CountyYears } from './county-years.ts';
@@ -8,6 +7,7 @@ import { OrgDrugNames, StateDrugLists } from './drug-entries.ts';
 import type { Entry } from './entry.ts';
 import type { Holding, Lane } from './holding.ts';
 import { noYear } from './sale.ts';
+import type { StoredRateCard } from './shared-cards.ts';
 import { StateCrosswalk } from './state-crosswalk.ts';
 import { StateDeclaration } from './state-declaration.ts';
 import { StatePlans } from './state-plans.ts';
@@ -41,7 +41,7 @@ export class MarketReader {
     return (await this.#get(`years ${county}`, () => new CountyYears(county))).list();
   }
 
-  async cards(county: string, planYear: number): Promise<readonly RateCard[]> {
+  async cards(county: string, planYear: number): Promise<readonly StoredRateCard[]> {
     const create = () => new CountyCards(this.#deps.holding.cards, county, planYear);
     return (await this.#get(`cards ${county} ${planYear}`, create)).list();
   }

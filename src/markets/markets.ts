@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { Failure } from '../lib/failure.ts';
 import type { Follower } from '../store/cache/follower.ts';
 import type { Recent } from '../store/cache/recent.ts';
@@ -8,6 +9,7 @@ import { Change } from './change.ts';
 import type { Engines } from './entry.ts';
 import { Holding } from './holding.ts';
 import { type Asker, MarketReader } from './market-reader.ts';
+import type { PlanVersion } from './shared-cards.ts';
 
 /*
  * The markets that an API process keeps in memory.
@@ -22,6 +24,7 @@ import { type Asker, MarketReader } from './market-reader.ts';
  * Everything is dropped when the tail is lost (a gap, a failover, a restore) or the index has been replaced.
  */
 
+const maxBytesAtOnce = 128 * 1024;
 const checkEveryMs = 100;
 const maxTailWaitMs = 5_000;
 const sweepEveryMs = 10_000;
@@ -47,6 +50,7 @@ export class Markets implements Follower {
   /** Undefined while the tail is lost. */
   #position: number | undefined;
   readonly #waiters = new Set<() => void>();
+  readonly #prepared = new WeakMap<StreamEntry, Change>();
   #sweptMs = 0;
   loads = 0;
   evictions = 0;
@@ -121,13 +125,30 @@ export class Markets implements Follower {
     this.#advance(position);
   }
 
+  /**
+   * Reading a very large plan and applying it in one turn would keep other requests waiting. With `nextTurn`, the tail
+   * would wait for their calculations instead.
+   */
+  prepare(entry: StreamEntry): Promise<void> | undefined {
+    if (entry.bytes <= maxBytesAtOnce || this.#listHoldings(entry).length === 0) return undefined;
+    const read = async () => {
+      await setImmediate();
+      const version = toVersion(entry);
+      await setImmediate();
+      this.#prepared.set(entry, new Change(entry.plan, version));
+      await setImmediate();
+    };
+    // `apply` meets the same fault, and reports it.
+    return read().catch(() => {});
+  }
+
   apply(entry: StreamEntry): void {
-    const holdings = [entry.org, undefined]
-      .flatMap((org) => this.#tenants.get(org)?.holding ?? [])
-      .filter((holding) => !holding.isIdle || holding.bytes > 0);
+    const holdings = this.#listHoldings(entry);
     if (holdings.length > 0) {
       try {
-        const change = new Change(entry.plan, entry.body === undefined ? undefined : JSON.parse(entry.body));
+        const change = this.#prepared.get(entry) ?? new Change(entry.plan, toVersion(entry));
+        // The feed keeps the entry.
+        this.#prepared.delete(entry);
         for (const holding of holdings) holding.apply(change);
       } catch (error) {
         // One damaged plan must not stop the tail, which the cache and the feed need, too.
@@ -146,6 +167,12 @@ export class Markets implements Follower {
       holding.expire(nowMs);
       if (holding.isIdle && nowMs - usedMs > maxUnusedMs) this.#tenants.delete(org);
     }
+  }
+
+  #listHoldings({ org }: StreamEntry): Holding[] {
+    return [org, undefined]
+      .flatMap((each) => this.#tenants.get(each)?.holding ?? [])
+      .filter((holding) => !holding.isIdle || holding.bytes > 0);
   }
 
   #useTenant(org: string | undefined): Tenant {
@@ -218,6 +245,9 @@ export class Markets implements Follower {
     }
   }
 }
+
+const toVersion = ({ body, revision }: StreamEntry): PlanVersion | undefined =>
+  body === undefined ? undefined : { plan: JSON.parse(body), revision };
 
 const notCurrent = (): Failure =>
   new Failure('unavailable', 'A recent write that the response must include is not visible yet. Retry.', {

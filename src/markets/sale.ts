@@ -12,8 +12,7 @@ export interface Sale {
 }
 
 /** Returns undefined if the plan is deleted, or has rates for no county. */
-export function toSale(plan: Plan | undefined): Sale | undefined {
-  const counties = listSoldCounties(plan ?? {});
+export function toSale(plan: Plan | undefined, counties = listSoldCounties(plan ?? {})): Sale | undefined {
   if (counties.length === 0) return undefined;
   return { planYear: plan?.planYear ?? noYear, counties: counties.join(',') };
 }

@@ -47,7 +47,7 @@ export class StateDeclaration implements Entry {
     for (const id of statewide) this.plans.set(id, undefined);
     // The changes so far were ignored, because it was not known yet which plans matter.
     source.changed.clear();
-    await readPlans(source, [...statewide], (id, plan) => this.plans.set(id, toSale(plan)));
+    await readPlans(source, [...statewide], (id, version) => this.plans.set(id, toSale(version?.plan)));
   }
 
   apply({ id, sale }: Change): void {

@@ -1,13 +1,15 @@
 import { findStatePlans } from '../es/lists/state-plans.ts';
 import { Failure } from '../lib/failure.ts';
 import { variantLabels } from '../plan/id.ts';
-import { type PlanCard, toPlanCard } from '../plan/rating/rate-card.ts';
+import { findKind } from '../plan/kind.ts';
+import type { PlanCard } from '../plan/rating/rate-card.ts';
 import type { StateChoice } from '../quoting/markets.ts';
 import { readUnindexed } from '../store/markets.ts';
 import type { Change } from './change.ts';
 import type { Entry, Source } from './entry.ts';
 import { maxCardBytes, maxCountyPlans, readPlans, toBounds } from './find-plans.ts';
 import { isSoldInState, type Sale, toSale } from './sale.ts';
+import { type PlanVersion, SharedCards } from './shared-cards.ts';
 
 const tooManyPlans = (): Failure =>
   new Failure(
@@ -22,12 +24,16 @@ const tooManyPlans = (): Failure =>
 export class StatePlans implements Entry {
   readonly #choice: StateChoice;
   readonly plans = new Map<string, PlanCard>();
+  readonly #cards = new SharedCards();
   readonly places: readonly string[];
-  bytes = 0;
 
   constructor(choice: StateChoice) {
     this.#choice = choice;
     this.places = [choice.fips, choice.state];
+  }
+
+  get bytes(): number {
+    return this.#cards.bytes;
   }
 
   list(): PlanCard[] {
@@ -48,16 +54,16 @@ export class StatePlans implements Entry {
     if (indexed.more) throw tooManyPlans();
 
     const candidates = [...unindexedIds].filter((id) => this.#mayInclude(unindexed.get(id)));
-    await readPlans(source, [...new Set([...indexed.items, ...candidates])], (id, plan) => {
-      const sale = toSale(plan);
+    await readPlans(source, [...new Set([...indexed.items, ...candidates])], (id, version) => {
+      const sale = toSale(version?.plan);
       if (unindexedIds.has(id)) unindexed.set(id, sale);
-      this.#set(id, plan && this.#mayInclude(sale) ? toPlanCard(plan) : undefined, sale);
+      this.#set(id, version, sale);
       this.#checkSize();
     });
   }
 
   apply(change: Change): void {
-    this.#set(change.id, this.#mayInclude(change.sale) ? change.card : undefined, change.sale);
+    this.#set(change.id, change.version, change.sale);
   }
 
   #mayInclude(sale: Sale | undefined): boolean {
@@ -65,14 +71,13 @@ export class StatePlans implements Entry {
     return sale === undefined || (sale.planYear === planYear && isSoldInState(sale, fips));
   }
 
-  #set(id: string, card: PlanCard | undefined, sale: Sale | undefined): void {
+  #set(id: string, version: PlanVersion | undefined, sale: Sale | undefined): void {
     const { state, planYear, variant } = this.#choice;
-    this.bytes -= this.plans.get(id)?.bytes ?? 0;
-    this.plans.delete(id);
-    if (card?.planYear !== planYear || (card.kind.variant ?? '01') !== variant) return;
-    if (sale === undefined && card.state !== state) return;
-    this.plans.set(id, card);
-    this.bytes += card.bytes;
+    if (this.plans.delete(id)) this.#cards.release(id);
+    if (version === undefined || !this.#mayInclude(sale)) return;
+    const { plan } = version;
+    if (plan.planYear !== planYear || (findKind(plan).variant ?? '01') !== variant) return;
+    if (sale !== undefined || plan.state === state) this.plans.set(id, this.#cards.use(version));
   }
 
   #checkSize(): void {

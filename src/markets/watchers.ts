@@ -23,10 +23,15 @@ export class Watchers {
     for (const id of entry.plans.keys()) this.#byPlan.delete(id, entry);
   }
 
-  /** Applies a change to the entries that have the plan or may gain it. Returns by how many bytes they have grown. */
-  apply(change: Change): number {
+  /**
+   * Applies a change to the entries that have the plan or may gain it. Returns by how many bytes they have grown.
+   *
+   * @param formerPlaces those of the plan's card in memory
+   */
+  apply(change: Change, formerPlaces: Iterable<string>): number {
     const affected = new Set(this.#byPlan.get(change.id));
-    for (const place of change.places) for (const entry of this.#byPlace.get(place)) affected.add(entry);
+    for (const places of [change.places, formerPlaces])
+      for (const place of places) for (const entry of this.#byPlace.get(place)) affected.add(entry);
     let grownBytes = 0;
     for (const entry of affected) {
       const before = entry.bytes;

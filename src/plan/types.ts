@@ -19,8 +19,8 @@ export type DrugLists = Schemas['DrugLists'];
 export type DrugNames = Schemas['DrugNames'];
 export type Prescription = Schemas['Prescription'];
 
-/** A part of a response whose optional properties may also be undefined, which JSON leaves out. */
-type Sparse<Value> = Value extends readonly (infer Item)[]
+/** A value whose optional properties may also be undefined, which JSON leaves out. */
+export type Sparse<Value> = Value extends readonly (infer Item)[]
   ? readonly Sparse<Item>[]
   : Value extends object
     ? {

@@ -1,7 +1,5 @@
 import type { Search } from '../client.ts';
 import { type Hits, type PageBounds, readHits } from '../pages.ts';
-import { soldInPartOf } from '../places.ts';
-import { ofOrg } from './clauses.ts';
 import { type PlanFilter, planClauses } from './plan-filter.ts';
 import { type PlanOrder, readPrice, toOrder } from './plan-order.ts';
 import { readServicePrices, type ServicePrice } from './service-price.ts';
@@ -140,18 +138,6 @@ function readCounts(counts: Counts, { total, aggregations }: Hits<unknown>): Cou
       facets: Object.fromEntries(counts.facets.map((facet) => [facet, readValues(aggregations?.[facet])])),
     }),
   };
-}
-
-/** Finds out whether some plans are sold in only a part of the county. */
-export async function isDivided(
-  search: Search,
-  org: string | undefined,
-  county: string,
-  bounds: PageBounds,
-): Promise<boolean> {
-  const query = { bool: { filter: [...ofOrg(org), soldInPartOf(county)] } };
-  const request = { index: search.names.plans, query, terminate_after: 1, _source: false };
-  return (await readHits(search, { ...bounds, limit: 1 }, request)).items.length > 0;
 }
 
 /** Finds the conditions that no plan meets even alone. Without any plan of the organisation, this is only `org`. */

@@ -7,46 +7,79 @@ import {
   findPlans,
   type PlanPageBounds,
   type PlanPlace,
+  type PlanSummary,
 } from '../../es/lists/plans.ts';
-import type { Cost, Costs } from '../../markets/price-county.ts';
+import type { Cost, PricedPlan } from '../../markets/price-county.ts';
 
 /** Beyond all amounts, so that plans whose cost is unknown come last, by their premiums. */
 const unknownCents = 1e12;
 
-/** Finds a page of plans by a cost. The index decides which of the priced plans match, and memory their order. */
+/** The conditions that every priced plan meets, and the one that lists those among them that cost little enough. */
+const ofPricing: ReadonlySet<string> = new Set<keyof PlanFilter>(['org', 'planYear', 'county', 'premiumMax']);
+
+/** Finds a page of plans by a cost. The index is asked only for what memory lacks: other conditions, facets, highlights. */
 export async function findPlansByCost(
   search: Search,
   filter: PlanFilter,
-  { cost, priced }: { readonly cost: Cost; readonly priced: ReadonlyMap<string, Costs> },
+  { cost, priced }: { readonly cost: Cost; readonly priced: ReadonlyMap<string, PricedPlan> },
   { after, ...bounds }: PlanPageBounds,
   counts: Counts,
 ): Promise<FoundPlans> {
-  const { ids, counted } = await findPlanIds(search, filter, { ...bounds, limit: priced.size }, counts);
+  const needsIndex =
+    counts.facets.length > 0 ||
+    Object.entries(filter).some(([name, value]) => value !== undefined && !ofPricing.has(name));
+  const all = filter.premiumMax ?? filter.county ?? [];
+  const { ids, counted } = needsIndex
+    ? await findPlanIds(search, filter, { ...bounds, limit: priced.size }, counts)
+    : { ids: all, counted: counts.total ? { total: all.length } : {} };
   const rest = ids
     .map((id) => {
-      const costs = priced.get(id);
+      const costs = priced.get(id)?.costs;
       return [costs?.[cost] ?? unknownCents + (costs?.yearWithoutCare ?? 0), id] as const;
     })
     .filter((place) => after === undefined || compare(place, after) > 0)
     .sort(compare);
   const page = rest.slice(0, bounds.limit);
   const objectId = page.map(([, id]) => id);
-  if (objectId.length === 0) return { items: [], end: undefined, counted };
+  const end = rest.length > page.length ? page.at(-1) : undefined;
+  if (filter.q === undefined || objectId.length === 0)
+    return { items: objectId.flatMap((id) => priced.get(id) ?? []).map(toSummary), end, counted };
 
-  // `q` is repeated for its highlights.
   const selected = { org: filter.org, q: filter.q, objectId };
   const uncounted = { total: false, facets: [] };
   const { items } = await findPlans(search, selected, 'objectId', { ...bounds, after: undefined }, uncounted);
   return {
     items: items.toSorted((a, b) => objectId.indexOf(a.objectId) - objectId.indexOf(b.objectId)),
-    end: rest.length > page.length ? page.at(-1) : undefined,
+    end,
     counted,
   };
 }
 
-/** Compares ids by their bytes, as the index does in all other lists. */
-function compare([cents, id]: PlanPlace, [otherCents, otherId]: PlanPlace): number {
-  return (
-    Number(cents) - Number(otherCents) || Buffer.compare(Buffer.from(`${id}`), Buffer.from(`${otherId}`))
-  );
+function toSummary({ card }: PricedPlan): PlanSummary {
+  const { objectId, _org, planType, creationDate, revision, planName, planYear, state, metalLevel } = card;
+  const issuer = card.statedIssuer;
+  const summary = {
+    objectId,
+    _org,
+    planType,
+    creationDate,
+    revision,
+    planName,
+    issuer,
+    planYear,
+    state,
+    metalLevel,
+  };
+  // The types differ only in properties that are undefined, which JSON leaves out.
+  return summary as PlanSummary;
+}
+
+const compare = ([cents, id]: PlanPlace, [otherCents, otherId]: PlanPlace): number =>
+  Number(cents) - Number(otherCents) || compareIds(`${id}`, `${otherId}`);
+
+/** Compares by code points, which is the order of bytes that the index gives all other lists. */
+function compareIds(id: string, other: string): number {
+  let at = 0;
+  while (at < id.length && id.charCodeAt(at) === other.charCodeAt(at)) at += 1;
+  return (id.codePointAt(at) ?? -1) - (other.codePointAt(at) ?? -1);
 }

@@ -6,11 +6,10 @@ import {
   type FoundPlans,
   findPlans,
   findUnmatched,
-  isDivided,
   type PlanPageBounds,
 } from '../../es/lists/plans.ts';
 import { TooManyPlans } from '../../markets/find-plans.ts';
-import { type Cost, type Costs, costs, priceCounty } from '../../markets/price-county.ts';
+import { type Cost, type Costs, costs, type PricedCounty, priceCounty } from '../../markets/price-county.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
 import type { Person } from '../../plan/rating/household.ts';
 import type { Place } from '../../plan/rating/premium.ts';
@@ -47,23 +46,20 @@ interface ListPage extends FoundPlans {
   };
 }
 
-/** Finds a page of a list. Plans are priced in memory, and the index applies all other conditions. Throws `Failure`. */
+/** Finds a page of a list. Plans are priced in memory, and the index applies any other conditions. Throws `Failure`. */
 export async function findPage(context: Context, request: ListRequest): Promise<ListPage> {
   const { search } = context;
   const { filter, shopper, order, page, counts } = request;
-  const { after, ...bounds } = page;
-  const { priced, narrowed } = await narrow(context, request, filter.planYear);
-  const mayNeedZipCode = after === undefined && shopper !== undefined && shopper.place.zipCode === undefined;
-  const [{ items, end, counted }, needsZipCode] = await Promise.all([
-    isCost(order)
-      ? findPlansByCost(search, narrowed, { cost: order, priced }, page, counts)
-      : findPlans(search, narrowed, order, page, counts),
-    mayNeedZipCode && isDivided(search, filter.org, shopper.place.county, bounds),
-  ]);
+  const { after } = page;
+  const { priced, isDivided, narrowed } = await narrow(context, request, filter.planYear);
+  const needsZipCode = isDivided && after === undefined && shopper?.place.zipCode === undefined;
+  const { items, end, counted } = isCost(order)
+    ? await findPlansByCost(search, narrowed, { cost: order, priced }, page, counts)
+    : await findPlans(search, narrowed, order, page, counts);
   const hasConditions = Object.values(narrowed).some((value) => value !== undefined);
   const isEmpty = after === undefined && items.length === 0 && hasConditions;
   return {
-    items: items.map((item) => ({ ...item, ...toDollars(priced.get(item.objectId)) })),
+    items: items.map((item) => ({ ...item, ...toDollars(priced.get(item.objectId)?.costs) })),
     end,
     counted: {
       ...counted,
@@ -78,14 +74,14 @@ async function narrow(
   { markets }: Context,
   { client, filter, shopper }: ListRequest,
   planYears: readonly number[] | undefined,
-): Promise<{ readonly priced: ReadonlyMap<string, Costs>; readonly narrowed: PlanFilter }> {
-  if (shopper === undefined) return { priced: new Map(), narrowed: filter };
+): Promise<PricedCounty & { readonly narrowed: PlanFilter }> {
+  if (shopper === undefined) return { priced: new Map(), isDivided: false, narrowed: filter };
   const { place, people, premiumMax } = shopper;
-  const priced = await priceCounty(await markets.openLatest(filter.org, client), place, people, planYears);
-  const county = [...priced.keys()];
-  if (premiumMax === undefined) return { priced, narrowed: { ...filter, county } };
-  const affordable = county.filter((id) => (priced.get(id)?.premium ?? 0) <= toCents(premiumMax));
-  return { priced, narrowed: { ...filter, county, premiumMax: affordable } };
+  const found = await priceCounty(await markets.openLatest(filter.org, client), place, people, planYears);
+  const county = [...found.priced.keys()];
+  if (premiumMax === undefined) return { ...found, narrowed: { ...filter, county } };
+  const affordable = county.filter((id) => (found.priced.get(id)?.costs.premium ?? 0) <= toCents(premiumMax));
+  return { ...found, narrowed: { ...filter, county, premiumMax: affordable } };
 }
 
 async function explainEmpty(context: Context, request: ListRequest, narrowed: PlanFilter) {

@@ -14,6 +14,7 @@ test("the worst case of a family has the family's maximum, never that of one per
 
 test('an amount too large to count in cents gives no cost, rather than an infinite one', () => {
   expect(toListedCosts(card({ outOfPocketLimit: 1e308 }, 1e308), 500_00, 1)).toEqual({
+    premium: 500_00,
     yearWithoutCare: 6000_00,
   });
 });

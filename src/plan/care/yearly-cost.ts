@@ -17,9 +17,10 @@ function addStoredAmount(premium: number, dollars: number | undefined): number |
 export const findWorstCase = (plan: PlanCard, premium: number, householdSize: number): number | undefined =>
   addStoredAmount(premium, findHouseholdLimit(plan, householdSize, 'outOfPocketLimit'));
 
-/** The yearly costs that lists show. Undefined where the plan lacks the amount. */
+/** The costs that lists show. Undefined where the plan lacks the amount. */
 export function toListedCosts(plan: PlanCard, premium: number, householdSize: number) {
   return {
+    premium,
     yearWithoutCare: yearlyCost(premium, 0),
     yearWithDiabetes: addStoredAmount(premium, plan.diabetesCost),
     yearAtMost: findWorstCase(plan, premium, householdSize),

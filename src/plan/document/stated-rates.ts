@@ -1,6 +1,6 @@
 /** What a file says about one rating area and period, and how that changes the stored rates for it. */
 import { canonical } from '../../json/canonical.ts';
-import type { Plan, Premium } from '../types.ts';
+import type { Premium } from '../types.ts';
 import { expandAges, mergeAges, type RateList, type StoredAges } from './age-rates.ts';
 import { doubtLastAge, doubtRate } from './implausible.ts';
 import { present } from './make.ts';
@@ -142,16 +142,18 @@ function mergeTiers(stored: Premium['familyPrices'], stated: RateList, removesMi
   };
 }
 
-/** Returns the counties in which rates apply, wholly or in part. */
-export function listCounties(rates: {
+interface Located {
   readonly counties?: readonly string[] | undefined;
   readonly zipCodes?: object | undefined;
-}): string[] {
-  return [...(rates.counties ?? []), ...Object.keys(rates.zipCodes ?? {})];
+}
+
+/** Returns the counties in which rates apply, wholly or in part. */
+export function listCounties({ counties = [], zipCodes }: Located): readonly string[] {
+  return zipCodes === undefined ? counties : [...counties, ...Object.keys(zipCodes)];
 }
 
 /** Returns the counties in which a plan has rates, each once and in order. */
-export function listSoldCounties({ premiums = [] }: Pick<Plan, 'premiums'>): string[] {
+export function listSoldCounties({ premiums = [] }: { readonly premiums?: readonly Located[] }): string[] {
   const counties = new Set<string>();
   for (const rates of premiums) for (const county of listCounties(rates)) counties.add(county);
   return [...counties].sort();

@@ -62,7 +62,8 @@ export function filterOffers(
   offers: readonly Offer[],
   conditions: Conditions,
   ignored?: keyof Filter,
-): Offer[] {
+): readonly Offer[] {
+  if (conditions.size === 0) return offers;
   const tests = [...conditions].filter(([name]) => name !== ignored).map(([, test]) => test);
   return offers.filter((offer) => tests.every((test) => test(offer)));
 }

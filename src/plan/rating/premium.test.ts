@@ -1,6 +1,7 @@
 import { expect, test } from 'bun:test';
 import { toHousehold } from './household.ts';
 import { monthlyPremium, toRates } from './premium.ts';
+import { listRatesIn } from './rate-card.ts';
 
 const county = '36001';
 const byAge = { prices: { 0: 300.1, 15: 310, 21: 500, 40: 650.25, 64: 1500 } };
@@ -20,7 +21,7 @@ function price(premiums, people, { market, ...place } = {}) {
     people.map((each) => (typeof each === 'number' ? { age: each } : each)),
     market,
   );
-  return monthlyPremium(rates, { county, ...place }, household);
+  return monthlyPremium(listRatesIn(rates, place.county ?? county), { county, ...place }, household);
 }
 
 test.each([

@@ -44,8 +44,8 @@ export function toRates(premiums: readonly Premium[] = []): Rates[] {
     validFrom: premium.validFrom,
     validTo: premium.validTo,
     isFirst: (premium.validFrom ?? '') === starts.get(premium.ratingArea),
-    byAge: packRates(listBandRates(premium.prices, premium.unknownAges)),
-    tobaccoByAge: packRates(listBandRates(premium.tobaccoPrices, premium.unknownTobaccoAges)),
+    byAge: packRates(premium.prices, premium.unknownAges),
+    tobaccoByAge: packRates(premium.tobaccoPrices, premium.unknownTobaccoAges),
     byTier: Object.keys(premium.familyPrices ?? {}).length > 0 ? premium.familyPrices : undefined,
     lastAge: premium.lastAge,
   }));
@@ -57,13 +57,19 @@ export type Rate = number | 'unknown' | 'none';
 /** Returns the rate of each of the `ageBands`. A stored price holds from its age until the next one. */
 export function listBandRates(prices: Premium['prices'] = {}, unknownAges: readonly number[] = []): Rate[] {
   const rates: Rate[] = [];
-  for (const age of ageBands) rates.push(prices[age] ?? rates.at(-1) ?? 'none');
+  let rate: Rate = 'none';
+  for (const age of ageBands) {
+    rate = prices[age] ?? rate;
+    rates.push(rate);
+  }
   for (const age of unknownAges) rates[toBandIndex(age)] = 'unknown';
   return rates;
 }
 
 /** Returns undefined if no age has a rate. */
-function packRates(rates: readonly Rate[]): Int32Array | undefined {
+function packRates(prices: Premium['prices'], unknownAges: Premium['unknownAges']): Int32Array | undefined {
+  if (prices === undefined && unknownAges === undefined) return undefined;
+  const rates = listBandRates(prices, unknownAges);
   if (rates.every((rate) => rate === 'none')) return undefined;
   return new Int32Array(rates.map(packRate));
 }
@@ -105,12 +111,15 @@ export function isValidOn(
   return (validFrom === undefined || validFrom <= day) && (validTo === undefined || day <= validTo);
 }
 
-/** Whether rates are for this county and ZIP code, on whatever day. */
+/**
+ * Whether rates are for this ZIP code, on whatever day.
+ *
+ * @param rates of a rate card for the county, here and below
+ */
 export function coversAddress(rates: Rates, { county, zipCode }: Place): boolean {
-  if (rates.counties.includes(county)) return true;
-  return (
-    zipCode !== undefined && (rates.zipCodes?.[county]?.some((start) => zipCode.startsWith(start)) ?? false)
-  );
+  const part = rates.zipCodes?.[county];
+  if (part === undefined || rates.counties.includes(county)) return true;
+  return zipCode !== undefined && part.some((start) => zipCode.startsWith(start));
 }
 
 export function appliesAt(rates: Rates, place: Place): boolean {

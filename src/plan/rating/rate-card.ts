@@ -4,17 +4,19 @@
  */
 import { nameIssuer } from '../id.ts';
 import { findKind, isYes, type PlanKind } from '../kind.ts';
-import type { Benefit, CostShares, Plan } from '../types.ts';
+import type { Benefit, CostShares, Plan, Sparse } from '../types.ts';
 import { coversPartOf, type Rates, toRates } from './premium.ts';
 
 /** What a member pays for a service in the first network tier. In dollars, as stored. */
-export type BenefitTerms = Omit<
-  Benefit,
-  '_org' | 'objectId' | 'objectType' | 'code' | 'name' | 'otherTiers' | 'exclusions' | 'notes'
+export type BenefitTerms = Sparse<
+  Omit<Benefit, '_org' | 'objectId' | 'objectType' | 'code' | 'name' | 'otherTiers' | 'exclusions' | 'notes'>
 >;
 
 /** Deductibles and out-of-pocket maximums in the first network tier. In dollars, as stored. */
-export type Limits = Omit<CostShares, '_org' | 'objectId' | 'objectType' | 'copay' | 'otherTiers'>;
+export type Limits = Sparse<Omit<CostShares, '_org' | 'objectId' | 'objectType' | 'copay' | 'otherTiers'>>;
+
+/** Objects that all have every property, if only as undefined, are read several times as fast as those of many shapes. */
+type Uniform<Value> = Record<keyof Value, unknown>;
 
 type Copied =
   | 'planName'
@@ -47,8 +49,6 @@ export type PlanCard = Readonly<Pick<Plan, 'objectId' | '_org' | 'planType' | 'c
   /** By service code. The object has no prototype, so any text is a safe key. */
   readonly benefits: Readonly<Record<string, BenefitTerms>>;
   readonly rates: readonly Rates[];
-  /** An estimate of the memory that the card holds. */
-  readonly bytes: number;
 };
 
 /** A plan in one county. */
@@ -62,12 +62,11 @@ const childDental = ['dental-checkup-child', 'basic-dental-child', 'major-dental
 const adultDental = ['routine-dental-adult', 'basic-dental-adult', 'major-dental-adult'];
 
 export function toPlanCard(plan: Plan): PlanCard {
-  const { _org, objectId, objectType, copay, otherTiers, ...limits } = plan.planCostShares;
   const { fictional, hsaEligible, referralRequired, designType = '' } = plan.attributes ?? {};
-  const { benefits, benefitBytes } = toBenefits(plan.benefits ?? []);
+  const benefits: Record<string, BenefitTerms> = Object.create(null);
+  for (const benefit of plan.benefits ?? [])
+    if (benefit.code !== undefined) benefits[benefit.code] = toQuotedTerms(benefit);
   const isCovered = (code: string) => benefits[code]?.covered === true;
-  const rates = toRates(plan.premiums);
-  const texts = [plan.objectId, plan.planName, plan.issuer, plan.documents];
   return {
     objectId: plan.objectId,
     _org: plan._org,
@@ -91,60 +90,50 @@ export function toPlanCard(plan: Plan): PlanCard {
     hasChildDental: plan.benefits?.length ? childDental.every(isCovered) : undefined,
     hasAdultDental: adultDental.every(isCovered),
     isStandardized: /^design/i.test(designType),
-    limits,
+    limits: toLimits(plan.planCostShares),
     benefits,
-    rates,
-    bytes:
-      800 +
-      2 * JSON.stringify(texts).length +
-      benefitBytes +
-      rates.reduce((sum, each) => sum + measureRates(each), 0),
+    rates: toRates(plan.premiums),
   };
 }
 
-/** Most of a plan's 70 or so benefits have the same terms as another, and share one object. */
-function toBenefits(stored: readonly Benefit[]): {
-  benefits: Record<string, BenefitTerms>;
-  benefitBytes: number;
-} {
-  const benefits: Record<string, BenefitTerms> = Object.create(null);
-  const distinct = new Map<string, BenefitTerms>();
-  let benefitBytes = 0;
-  for (const benefit of stored) {
-    const { code } = benefit;
-    if (code === undefined) continue;
-    const terms = toQuotedTerms(benefit);
-    const key = JSON.stringify(terms);
-    if (!distinct.has(key)) {
-      distinct.set(key, terms);
-      benefitBytes += 64 + key.length;
-    }
-    benefits[code] = distinct.get(key) ?? terms;
-    benefitBytes += 40 + code.length;
-  }
-  return { benefits, benefitBytes };
-}
+const toLimits = (shares: CostShares): Limits =>
+  ({
+    deductible: shares.deductible,
+    familyDeductible: shares.familyDeductible,
+    familyDeductiblePerPerson: shares.familyDeductiblePerPerson,
+    drugDeductible: shares.drugDeductible,
+    familyDrugDeductible: shares.familyDrugDeductible,
+    familyDrugDeductiblePerPerson: shares.familyDrugDeductiblePerPerson,
+    outOfPocketLimit: shares.outOfPocketLimit,
+    familyOutOfPocketLimit: shares.familyOutOfPocketLimit,
+    familyOutOfPocketLimitPerPerson: shares.familyOutOfPocketLimitPerPerson,
+  }) satisfies Uniform<Limits>;
 
 /** Returns what quotes read of a benefit. Its text counts only where it has no amounts. */
-export function toQuotedTerms(
-  benefit: Omit<Benefit, 'objectId'> & { readonly objectId: unknown },
-): BenefitTerms {
-  const { _org, objectId, objectType, code, name, otherTiers, exclusions, notes, text, ...price } = benefit;
-  const isOnlyText = text !== undefined && price.copay === undefined && price.coinsurance === undefined;
-  return isOnlyText ? { ...price, text } : price;
+export function toQuotedTerms(benefit: BenefitTerms): BenefitTerms {
+  const { copay, coinsurance } = benefit;
+  return {
+    covered: benefit.covered,
+    copay,
+    coinsurance,
+    per: benefit.per,
+    deductibleApplies: benefit.deductibleApplies,
+    limit: benefit.limit,
+    freeVisits: benefit.freeVisits,
+    copayVisits: benefit.copayVisits,
+    maxCopayDays: benefit.maxCopayDays,
+    maxCoinsurance: benefit.maxCoinsurance,
+    isExcludedFromOutOfPocketLimit: benefit.isExcludedFromOutOfPocketLimit,
+    text: copay === undefined && coinsurance === undefined ? benefit.text : undefined,
+  } satisfies Uniform<BenefitTerms>;
 }
 
-function measureRates({ counties, zipCodes = {}, byAge, tobaccoByAge, byTier }: Rates): number {
-  const places = Object.values(zipCodes).reduce((sum, codes) => sum + 4 + codes.length, counties.length);
-  const tables = [byAge, tobaccoByAge, byTier].filter((table) => table !== undefined).length;
-  return 160 + 32 * places + 300 * tables;
-}
+/** Returns the rates for a county or a part of it. */
+export const listRatesIn = (rates: readonly Rates[], county: string): Rates[] =>
+  rates.filter((each) => each.counties.includes(county) || coversPartOf(each, county));
 
 /** Returns undefined if the plan is sold nowhere in the county. */
 export function toRateCard(plan: PlanCard, county: string, all = plan.rates): RateCard | undefined {
-  const rates = all.filter((each) => each.counties.includes(county) || coversPartOf(each, county));
+  const rates = listRatesIn(all, county);
   return rates.length === 0 ? undefined : { plan, rates };
 }
-
-/** An estimate of the memory that a rate card holds, in bytes, without its plan card. */
-export const measureRateCard = ({ rates }: RateCard): number => 96 + 8 * rates.length;

@@ -8,6 +8,7 @@ import { takeShare } from '../money.ts';
 import { isOfferedTo, priceCard } from '../rating/eligibility.ts';
 import { type Household, type Person, toTobaccoFreeHousehold } from '../rating/household.ts';
 import { type Market, oncePerMarket } from '../rating/market.ts';
+import { preload } from '../rating/preload.ts';
 import { coversPartOf, type Place, priceHousehold } from '../rating/premium.ts';
 import type { PlanCard, RateCard } from '../rating/rate-card.ts';
 import { pediatricAgeLimit } from './programs.ts';
@@ -35,9 +36,15 @@ export interface NoBenchmark {
   readonly objectId?: string;
 }
 
-const listDeclaredCards = oncePerMarket(({ cards, declared }) =>
-  cards.filter(({ plan }) => countsTowardBenchmark(plan.kind) && declared?.objectIds.has(plan.objectId)),
-);
+const listDeclaredCards = oncePerMarket(({ cards, declared }) => {
+  const all = cards.filter(
+    ({ plan }) => countsTowardBenchmark(plan.kind) && declared?.objectIds.has(plan.objectId),
+  );
+  return {
+    silver: all.filter(({ plan }) => !plan.kind.isDental),
+    dental: all.filter(({ plan }) => plan.kind.isDental && plan.ehbShare !== 0),
+  };
+});
 
 export function findBenchmark(
   market: Market,
@@ -47,21 +54,23 @@ export function findBenchmark(
   const { declared } = market;
   if (declared === undefined) return { reason: 'undeclared-market' };
   const cards = listDeclaredCards(market);
-  const silverCards = cards.filter(({ plan }) => !plan.kind.isDental);
-  const silver = priceAll(silverCards, declared.missing.silver, place, people);
+  const silver = priceAll(cards.silver, declared.missing.silver, place, people);
   if ('reason' in silver) return silver;
 
   const children = people.filter(({ age }) => age < pediatricAgeLimit);
   const lacking = children.length === 0 ? [] : silver.filter(({ plan }) => plan.hasChildDental !== true);
   const unknown = lacking.find(({ plan }) => plan.hasChildDental === undefined);
   if (unknown !== undefined) return { reason: 'unknown-child-dental', objectId: unknown.plan.objectId };
-  const dentalCards = cards.filter(({ plan }) => plan.kind.isDental && plan.ehbShare !== 0);
   const dental =
-    lacking.length === 0 ? 0 : findChildDental(dentalCards, declared.missing.dental, place, children);
+    lacking.length === 0 ? 0 : findChildDental(cards.dental, declared.missing.dental, place, children);
   if (typeof dental !== 'number') return dental;
 
   const addedTo = (plan: PlanCard) => (plan.hasChildDental ? 0 : dental);
-  const candidates = silver.map((each) => ({ ...each, premium: each.premium + addedTo(each.plan) }));
+  const candidates = silver.map(({ plan, premium, dependsOnZipCode }) => ({
+    plan,
+    premium: premium + addedTo(plan),
+    dependsOnZipCode,
+  }));
   const chosen = findByRank(candidates, 2) ?? { reason: 'no-silver-plan' };
   if ('reason' in chosen) return chosen;
   return {
@@ -77,7 +86,7 @@ export function findBenchmark(
 export function findLowestSilver(market: Market, place: Place, person: Person): Candidate | NoBenchmark {
   const { declared } = market;
   if (declared === undefined) return { reason: 'undeclared-market' };
-  const cards = listDeclaredCards(market).filter(({ plan }) => !plan.kind.isDental);
+  const cards = listDeclaredCards(market).silver;
   const silver = priceAll(cards, declared.missing.silver, place, [person], () => 1);
   return 'reason' in silver ? silver : (findByRank(silver, 1) ?? { reason: 'no-silver-plan' });
 }
@@ -113,7 +122,7 @@ function priceAll(
   if (missing !== undefined) return { reason: 'missing-plan', objectId: missing };
   const household = toTobaccoFreeHousehold(people);
   const candidates: Candidate[] = [];
-  for (const card of cards) {
+  for (const card of preload(cards)) {
     const { plan } = card;
     if (!isOfferedTo(plan, household, place)) continue;
     const dependsOnZipCode =

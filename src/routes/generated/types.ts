@@ -9,7 +9,7 @@ export interface paths {
         };
         /**
          * List plans
-         * @description Returns the plans that match all given filters. Results come from the search index, which lags writes by about a second; send a `Change-Token` to include a write, unless the index rejected that plan. Plans written while you paginate are neither repeated nor skipped, unless the write changes the property that you sort by. For a consistent snapshot, use `searchPlans` with `paged`.
+         * @description Returns the plans that match all given filters. Results come from the search index, which lags writes by about a second; send a `Change-Token` to include a write, unless the index rejected that plan. Plans written while you paginate are neither repeated nor skipped, unless the write changes the property that you sort by. For a consistent snapshot, use `searchPlans` with `paged`. A list that is sorted by a cost, without facets or further filters, comes from memory instead, and also has the plans that the index lacks.
          */
         get: operations["listPlans"];
         put?: never;
@@ -2286,7 +2286,7 @@ export interface components {
              *     ]
              */
             unmatched?: string[];
-            /** @description True on the first page if you sent `county` without `zipCode`, and some plans are sold in only part of the county or have rates that vary within it. */
+            /** @description True on the first page if you sent `county` without `zipCode`, and some plans of the requested years are sold in only part of the county or have rates that vary within it. */
             needsZipCode?: boolean;
             /** @description The most frequent values by field. Only with `facets`. */
             facets?: {

@@ -10,6 +10,8 @@ export interface Follower {
   reset(): void;
   /** Starts again from the end of the stream, always after a `reset`. */
   restart(recent: Recent): void;
+  /** May do slow work for the next entry in several turns of the event loop. No answer changes yet. Never rejects. */
+  prepare?(entry: StreamEntry): Promise<void> | undefined;
   /** Applies the next entry. */
   apply(entry: StreamEntry): void;
   /** Confirms that nothing was missing at this time, on the clock of `performance.now()`. */

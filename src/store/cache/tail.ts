@@ -166,6 +166,10 @@ export class Tail {
       const body = bodies[index];
       if (body === undefined || Number(change.previous) !== this.#position) return false;
       const entry = toStreamEntry(change, body);
+      for (const follower of this.#deps.followers) {
+        const preparing = follower.prepare?.(entry);
+        if (preparing !== undefined) await preparing;
+      }
       for (const follower of this.#deps.followers) follower.apply(entry);
       this.#position = entry.revision;
       this.#newest = entry.revision;

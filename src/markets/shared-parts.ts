@@ -1,0 +1,43 @@
+/** A value that is in memory once, however many cards have it. */
+export interface Part<Value = unknown> {
+  readonly key: string;
+  readonly value: Value;
+  readonly bytes: number;
+  users: number;
+}
+
+const overheadBytes = 128;
+/** A longer key is replaced by its hash. */
+const maxKeyLength = 200;
+
+/** The variants of a plan have the same rates, and most benefits have the same terms as thousands of others. */
+export class SharedParts {
+  readonly #parts = new Map<string, Part>();
+  bytes = 0;
+
+  /**
+   * Adds a user to a part.
+   *
+   * @param text equal only for equal values
+   * @param measure estimates the memory of a new part's value
+   */
+  use<Value>(text: string, value: Value, measure: (value: Value) => number): Part<Value> {
+    const key = text.length <= maxKeyLength ? text : Bun.SHA256.hash(text, 'base64');
+    let part = this.#parts.get(key);
+    if (part === undefined) {
+      part = { key, value, bytes: overheadBytes + key.length + measure(value), users: 0 };
+      this.#parts.set(key, part);
+      this.bytes += part.bytes;
+    }
+    part.users += 1;
+    // A key determines the type of its value.
+    return part as Part<Value>;
+  }
+
+  release(part: Part): void {
+    part.users -= 1;
+    if (part.users > 0) return;
+    this.#parts.delete(part.key);
+    this.bytes -= part.bytes;
+  }
+}
