@@ -45,6 +45,12 @@ x-role: &role
 services:
   api:
     <<: *role
+    environment:
+      <<: *settings
+      # As in src/config/collector.ts.
+      BUN_JSC_forceRAMSize: '33554432'
+      BUN_JSC_largeHeapGrowthFactor: '1.15'
+      BUN_JSC_minEdenToOldGenerationRatio: '0.12'
     mem_limit: 512m
     deploy: { replicas: 2 }
     depends_on:

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { toCollectorVariables } from '../src/config/collector.ts';
 import { type Endpoints, endpointVariables } from './endpoints.ts';
 import { containerParts } from './engines/containers.ts';
 import { nodePart } from './engines/elasticsearch.ts';
@@ -84,8 +85,7 @@ function rolePart(
       API_HOST: '127.0.0.1',
       API_PORT: String(port),
       HEALTH_PORT: String(port),
-      // JavaScriptCore collects garbage later on machines with more memory. Make it assume 128 MiB.
-      BUN_JSC_forceRAMSize: '134217728',
+      ...toCollectorVariables(role),
       // All processes of an instance have the same version.
       OUTDATED_INDEX: 'rebuild',
       // On one machine, replicas protect against little, and indexing takes the CPU from an import.

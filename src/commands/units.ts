@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { toCollectorVariables } from '../config/collector.ts';
 import type { Config } from '../config.ts';
 import { defineCommand, exitCodes, UsageError } from './command.ts';
 import { withConfig } from './with-config.ts';
@@ -82,6 +83,7 @@ WantedBy=multi-user.target
 /** @param port an assignment that takes precedence over the file with the settings */
 function makeService(role: string, port: string, settings: string): string {
   const root = join(import.meta.dir, '..', '..');
+  const collector = Object.entries(toCollectorVariables(role)).map(([name, value]) => `${name}=${value}`);
   return `# Written by \`planbase units\`. To change a unit: systemctl edit planbase-${role}@
 [Unit]
 Description=Planbase ${role} %i
@@ -99,7 +101,7 @@ TimeoutStartSec=infinity
 WorkingDirectory=${root}
 EnvironmentFile=${settings}
 # The collector would let garbage grow with the memory of the machine.
-Environment=NODE_ENV=production BUN_JSC_forceRAMSize=134217728
+Environment=NODE_ENV=production ${collector.join(' ')}
 ExecStart=/usr/bin/env ${port} ${process.execPath} --no-install src/main.ts ${role}
 Restart=always
 RestartSec=2

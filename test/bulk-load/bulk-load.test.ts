@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { toCollectorVariables } from '../../src/config/collector.ts';
 import { canonical } from '../../src/json/canonical.ts';
 import { readLines, startImport } from '../support/imports.ts';
 import { peakMiB, resetPeak, residentMiB } from '../support/memory.ts';
@@ -19,7 +20,7 @@ const api = await startApi({
   REDIS_URL: redis.url,
   CACHE_BYTES: '33554432',
   // The same setting as in ./dev up and in production: otherwise the heap depends on the machine's memory.
-  BUN_JSC_forceRAMSize: '134217728',
+  ...toCollectorVariables('api'),
 });
 const bearer = await token();
 

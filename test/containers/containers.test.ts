@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'bun:test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { toCollectorVariables } from '../../src/config/collector.ts';
 import { settings } from '../../src/config/settings.ts';
 import { until } from '../support/until.ts';
 import { type Engine, startEngine } from './engine.ts';
@@ -86,7 +87,8 @@ test('roles get all required settings, and no unknown ones', async () => {
   const names = Object.values(settings).flatMap(({ name }) => [name, `${name}_FILE`]);
   for (const role of ['api', 'relay', 'search-consumer', 'history-consumer']) {
     const configured = Object.keys(found[role]?.environment ?? {});
-    expect(configured.filter((name) => name !== 'NODE_EXTRA_CA_CERTS' && !names.includes(name))).toEqual([]);
+    expect(configured.filter((name) => !/^(NODE|BUN)_/.test(name) && !names.includes(name))).toEqual([]);
+    if (role === 'api') expect(found[role]?.environment).toMatchObject(toCollectorVariables(role));
     for (const { name, isRequired } of Object.values(settings)) {
       if (isRequired) expect(configured.some((each) => each === name || each === `${name}_FILE`)).toBe(true);
     }
