@@ -30,35 +30,33 @@ const care = [...assignCodes(services.slice(0, 20).map((name) => ({ name }))).ke
 }));
 const withCare = { ...family, people: [{ age: 40, care }, ...family.people.slice(1)], sort: 'yearlyCost' };
 
-const rounds = 3;
-const requestsInRound = 3_000;
+const rounds = 5;
+const requestsInRound = 6_000;
 const changesPerSecond = 5;
 
 export const quotesBench: Bench = {
   name: 'quotes',
-  about: `quotes for a family of three in random counties of Texas, among ${federal.plans} plans`,
+  about: `quotes for a family of three in random counties, among ${federal.plans} plans`,
   async run(place) {
     const plans = listPlans();
     const files = await writeFederalFiles(await makeFolder(place), plans);
     const imported = await measureImport(place, openRedis(place), files);
     await untilCopied(place);
     const api = { url: place.apiUrl, token: place.token };
-    const inTexas = plans.filter(({ insurer }) => insurer.state.code === 'TX');
     const census = await measureCensus(api);
-    const first = await quoteEach(api, family, listCounties(inTexas));
-    const rows = await measureRates(place, inTexas);
-    const everywhere = await quoteEach(api, couple, listCounties(plans));
+    const first = await quoteEach(api, listCounties(plans));
+    const rows = await measureRates(place, plans);
     const { pid = 0 } = place.processes.find(({ name }) => name === 'api') ?? {};
     const report = table([
       ['plans in a county, median', quantile(first.totals, 0.5).toFixed(0)],
       [
-        'first quote for a county, p50; most',
-        [0.5, 1].map((at) => quantile(first.tookMs, at).toFixed(0)).join('; '),
+        'first quote for a county, p50; p99; most',
+        [0.5, 0.99, 1].map((at) => quantile(first.tookMs, at).toFixed(0)).join('; '),
         'ms',
       ],
       ...rows,
       ...census,
-      [`API after all ${everywhere.totals.length} counties, memory`, residentMiB(pid).toFixed(0), 'MiB'],
+      [`API with all ${first.totals.length} counties, memory`, residentMiB(pid).toFixed(0), 'MiB'],
       ...(await measurePositions(api)),
     ]);
     return `${toTable(imported)}\n\n${report}`;
@@ -74,12 +72,12 @@ function listCounties(plans: readonly StandardPlan[]): string[] {
 }
 
 /** Quotes each county once. Throws unless every answer has a credit. */
-async function quoteEach(api: Api, household: object, counties: readonly string[]) {
+async function quoteEach(api: Api, counties: readonly string[]) {
   const tookMs: number[] = [];
   const totals: number[] = [];
   for (const county of counties) {
     const beganMs = performance.now();
-    const { status, text } = await call(api, 'POST', '/v1/quotes', { body: { ...household, county } });
+    const { status, text } = await call(api, 'POST', '/v1/quotes', { body: { ...couple, county } });
     tookMs.push(performance.now() - beganMs);
     const { subsidy, total }: Quote = JSON.parse(text);
     if (subsidy?.status !== 'estimated')
@@ -89,45 +87,50 @@ async function quoteEach(api: Api, household: object, counties: readonly string[
   return { tookMs, totals };
 }
 
-/** Measures each kind of load in turns, and returns the medians. */
+/** Measures each kind of load in turns, with eight clients, and returns the medians. */
 async function measureRates(place: Place, plans: readonly StandardPlan[]): Promise<string[][]> {
   const { apiUrl, token } = place;
   const bare = await startServer(place, 'sum-and-sort', ['bench/servers/sum-and-sort.ts'], '/');
   const load = startLoad(place);
-  const choices = listCounties(plans);
-  const send = (url: string, body: object, connections: number) => {
-    const request: RequestKind = {
-      method: 'POST',
-      path: '/v1/quotes',
-      headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
-      body: JSON.stringify({ ...body, county: '@CHOICE@' }),
-      choices,
-      status: 200,
-    };
-    return load({ url, request, requests: requestsInRound, connections, polls: false });
+  const inTexas = plans.filter(({ insurer }) => insurer.state.code === 'TX');
+  const [texas, country] = [listCounties(inTexas), listCounties(plans)];
+  const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
+  const toQuote = (household: object, choices = texas): RequestKind => {
+    const body = JSON.stringify({ ...household, county: '@CHOICE@' });
+    return { method: 'POST', path: '/v1/quotes', headers, body, choices, status: 200 };
   };
-  const rate = async (url: string, body: object) =>
-    (1_000 * requestsInRound) / (await send(url, body, 8)).tookMs;
-  const kinds: (readonly [name: string, unit: string, measure: () => Promise<number>])[] = [
-    ['one client, p50', 'ms', async () => (await send(apiUrl, family, 1)).p50Ms],
-    ['eight clients', 'a second', () => rate(apiUrl, family)],
-    ['a bare Bun.serve that sums and sorts', 'a second', () => rate(bare.url, family)],
-    [`sorted by a year of care of ${care.length} services`, 'a second', () => rate(apiUrl, withCare)],
+  const ages = family.people.map(({ age }) => `age=${age}`).join('&');
+  const path = `/v1/plans?planYear=${federal.planYear}&county=@CHOICE@&${ages}&sort=premium`;
+  const list: RequestKind = { method: 'GET', path, headers, choices: texas, status: 200 };
+  const send = (request: RequestKind, connections: number, url = apiUrl, requests = requestsInRound) =>
+    load({ url, request, requests, connections, polls: false });
+  const rate = async (request: RequestKind, url = apiUrl, requests = requestsInRound) =>
+    (1_000 * requests) / (await send(request, 8, url, requests)).tookMs;
+
+  const [bareName, texasName] = ['a bare Bun.serve that sums and sorts', 'quotes in Texas'];
+  const kinds: (readonly [name: string, measure: () => Promise<number>, comparedWith?: string])[] = [
+    [bareName, () => rate(toQuote(family), bare.url, 3 * requestsInRound)],
+    [texasName, () => rate(toQuote(family)), bareName],
+    [`sorted by a year of care of ${care.length} services`, () => rate(toQuote(withCare)), bareName],
+    ['quotes in the whole country', () => rate(toQuote(family, country)), texasName],
+    ['GET /v1/plans by county, ages and premium', () => rate(list, apiUrl, requestsInRound / 3), texasName],
     [
       `with ${changesPerSecond} changed plans a second`,
-      'a second',
-      () => whileChanging({ url: apiUrl, token }, plans, rate(apiUrl, family)),
+      () => whileChanging({ url: apiUrl, token }, inTexas, rate(toQuote(family))),
+      texasName,
     ],
   ];
-  const results = kinds.map((): number[] => []);
+  const results = new Map(kinds.map(([name]): [string, number[]] => [name, []]));
   for (let round = 0; round < rounds; round++) {
-    for (const [index, [, , measure]] of kinds.entries()) results[index]?.push(await measure());
+    for (const [name, measure] of kinds) results.get(name)?.push(await measure());
   }
-  return kinds.map(([name, unit], index) => [
-    name,
-    quantile(results[index] ?? [], 0.5).toFixed(unit === 'ms' ? 2 : 0),
-    unit,
-  ]);
+  const rows = kinds.map(([name, , other]) => {
+    const rates = results.get(name) ?? [];
+    const shares = rates.map((each, round) => (100 * each) / (results.get(other ?? name)?.[round] ?? NaN));
+    const share = other === undefined ? '' : `, ${quantile(shares, 0.5).toFixed(1)}% of ${other}`;
+    return [name, quantile(rates, 0.5).toFixed(0), `a second${share}`];
+  });
+  return [['one client, p50', (await send(toQuote(family), 1)).p50Ms.toFixed(2), 'ms'], ...rows];
 }
 
 /** Changes a rate of random plans until `work` is done. */

@@ -20,7 +20,7 @@ export interface RequestKind {
   readonly headers: Readonly<Record<string, string>>;
   /** Every `@N@` is replaced by a number that is unique to the request. */
   readonly body?: string;
-  /** Every `@CHOICE@` in the body is replaced by one of these, at random. */
+  /** Every `@CHOICE@` in the path or the body is replaced by one of these, at random. */
   readonly choices?: readonly string[];
   /** The required status of all responses. */
   readonly status: number;
@@ -39,7 +39,9 @@ function toBytes({ method, path, headers, body = '', choices = [] }: RequestKind
   const content = body.replaceAll('@N@', String(++unique)).replaceAll('@CHOICE@', choice);
   const fields = { host, ...headers, 'content-length': Buffer.byteLength(content) };
   const lines = Object.entries(fields).map(([name, value]) => `${name}: ${value}\r\n`);
-  return Buffer.from(`${method} ${path} HTTP/1.1\r\n${lines.join('')}\r\n${content}`);
+  return Buffer.from(
+    `${method} ${path.replaceAll('@CHOICE@', choice)} HTTP/1.1\r\n${lines.join('')}\r\n${content}`,
+  );
 }
 
 /** Whether a response is complete. Throws if it has another status. */
