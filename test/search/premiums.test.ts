@@ -3,6 +3,7 @@ import { admin } from '../support/pipeline.ts';
 import { authorize, call } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
 import { createPlans } from '../support/searchable.ts';
+import { makeOrg } from './own-org.ts';
 
 /* What plans cost a month, and where they are sold. */
 const issuer = `Insurer ${unique()}`;
@@ -221,4 +222,44 @@ test('prices plans of all years and of none, and for admins those of all organiz
   expect(await find('&planYear=2026&planYear=2027')).toEqual([1, 3]);
   expect(await find('', admin)).toEqual([1, 2, 3, 4]);
   expect(await find(`&org=${org}`, admin)).toEqual([2]);
+});
+
+test('a list from memory has the same items as one from the index, and follows a very large write', async () => {
+  const { plan, headers } = await makeOrg();
+  const toRates = (price: number) => ({ ratingArea: 1, counties: [whole], prices: { '0': price } });
+  // In UTF-16, these two are in the opposite order of their bytes.
+  const stored = [
+    plan('\uFF5E', {
+      planYear: 2026,
+      issuer,
+      planName: 'A',
+      state: 'AL',
+      metalLevel: 'Gold',
+      premiums: [toRates(5)],
+    }),
+    plan('\u{1F600}', {
+      planYear: 2026,
+      attributes: { hiosPlanId: '11111AL0010001-01' },
+      premiums: [toRates(5)],
+    }),
+    plan('large', { planYear: 2026, premiums: [toRates(9)] }),
+  ];
+  await createPlans(stored, headers);
+  const find = async (query: string) =>
+    (await call('GET', `/v1/plans?county=${whole}&age=40&include=total&${query}`, { headers })).json();
+  const fromIndex = await find('sort=objectId&premiumMax=5');
+  expect(fromIndex.total).toBe(2);
+  expect(await find('sort=premium&premiumMax=5')).toEqual(fromIndex);
+
+  const counties = Array.from({ length: 400 }, (_, at) => `${90_000 + at}`);
+  const elsewhere = Array.from({ length: 50 }, (_, at) => ({ ...toRates(1), ratingArea: 2 + at, counties }));
+  const body = { ...stored[2], premiums: [...elsewhere, toRates(3)] };
+  const written = await call('PUT', `/v1/plans/${body.objectId}`, {
+    body,
+    headers: { ...headers, 'if-match': '*' },
+  });
+  expect((await find('sort=premium')).items[0]).toMatchObject({
+    premium: 3,
+    etag: written.headers.get('etag'),
+  });
 });
