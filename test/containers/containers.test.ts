@@ -87,8 +87,11 @@ test('roles get all required settings, and no unknown ones', async () => {
   const names = Object.values(settings).flatMap(({ name }) => [name, `${name}_FILE`]);
   for (const role of ['api', 'relay', 'search-consumer', 'history-consumer']) {
     const configured = Object.keys(found[role]?.environment ?? {});
-    expect(configured.filter((name) => !/^(NODE|BUN)_/.test(name) && !names.includes(name))).toEqual([]);
-    if (role === 'api') expect(found[role]?.environment).toMatchObject(toCollectorVariables(role));
+    // The image sets those of the other roles.
+    const collector = role === 'api' ? toCollectorVariables(role) : {};
+    const known = [...names, 'NODE_EXTRA_CA_CERTS', ...Object.keys(collector)];
+    expect(configured.filter((name) => !known.includes(name))).toEqual([]);
+    expect(found[role]?.environment).toMatchObject(collector);
     for (const { name, isRequired } of Object.values(settings)) {
       if (isRequired) expect(configured.some((each) => each === name || each === `${name}_FILE`)).toBe(true);
     }
