@@ -2,21 +2,15 @@
 import { expect, setDefaultTimeout, test } from 'bun:test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { atEnd, makeFolder } from '../support/at-end.ts';
-import { startChromium } from '../support/chromium.ts';
-import { startStaticHost } from '../support/static-host.ts';
+import { makeFolder } from '../support/at-end.ts';
+import { openPage } from './open-page.ts';
 import { org, planbase } from './support.ts';
 
 setDefaultTimeout(60_000);
 
 const folder = makeFolder();
 expect(await planbase(folder, ['publish', 'site', '--examples'])).toMatchObject({ code: 0 });
-const host = startStaticHost(join(folder, 'site'));
-atEnd(host.stop);
-const browser = await startChromium(join(folder, 'browser'));
-atEnd(browser.close);
-const page = await browser.context.newPage();
-page.setDefaultTimeout(20_000);
+const { host, browser, page } = await openPage(join(folder, 'site'));
 
 const sheet = page.getByRole('dialog');
 const card = (name: string) => page.locator('ol.offers > li').filter({ hasText: name });

@@ -4,9 +4,8 @@ import { truncateSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { listDeclarations, makeExampleMarket } from '../../cli/examples/market.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
-import { atEnd, makeFolder } from '../support/at-end.ts';
-import { startChromium } from '../support/chromium.ts';
-import { startStaticHost } from '../support/static-host.ts';
+import { makeFolder } from '../support/at-end.ts';
+import { openPage } from './open-page.ts';
 import { org, publish, readAll } from './support.ts';
 
 setDefaultTimeout(60_000);
@@ -23,12 +22,7 @@ const declare = (planYear: number) => ({
 const folder = makeFolder();
 const { contents } = await publish(folder, plans, [declare(2026), declare(2027)]);
 const markets = await openMarkets(folder);
-const host = startStaticHost(folder);
-atEnd(host.stop);
-const browser = await startChromium(join(makeFolder(), 'browser'));
-atEnd(browser.close);
-const page = await browser.context.newPage();
-page.setDefaultTimeout(20_000);
+const { host, browser, page } = await openPage(folder);
 
 const household = { zipCode: '77004', income: 28_123, people: [{ age: 52 }] };
 const inLink = 'zipCode=77004&age=52&income=28123';
