@@ -1,6 +1,7 @@
 import { basename, join } from 'node:path';
 import { BlobWriter, ZipWriter } from '@zip.js/zip.js';
 import { listFileSets } from '../cli/fetch/sources.ts';
+import { peakMiB } from '../test/support/memory.ts';
 import type { Bench, Place } from './bench.ts';
 import { writeFederalFiles } from './federal-files.ts';
 import { federal, listPlans, type StandardPlan } from './federal-market.ts';
@@ -27,7 +28,7 @@ export const fetchBench: Bench = {
 };
 
 async function measureFetch(place: Place, archives: Archives): Promise<Fact[]> {
-  const { errors, cpuS, peakMiB } = await runFetch(place, archives, '--wait');
+  const { errors, cpuS, mostMiB } = await runFetch(place, archives, '--wait');
   const reach = (name: string, line: RegExp): Fact => {
     const found = errors.find(({ text }) => line.test(text));
     if (found === undefined) throw new Error(`fetch did not print ${line}`);
@@ -37,7 +38,7 @@ async function measureFetch(place: Place, archives: Archives): Promise<Fact[]> {
     reach('downloaded and checked', /^Reading the \d+ plans/m),
     reach('stored, quotes are right', /^Quotes now include/m),
     reach('searchable (aim: 90)', /Search has caught up/),
-    ['fetch, peak memory (aim: 700)', peakMiB, 'MiB'],
+    ['fetch, peak memory (aim: 700)', mostMiB, 'MiB'],
     ['fetch, CPU', cpuS, 's'],
   ];
 }
@@ -74,22 +75,23 @@ async function runFetch(place: Place, archives: Archives, option: string) {
   });
   place.started.defer(async () => child.kill());
   const errors: { text: string; afterS: number }[] = [];
-  let peakMiB = 0;
+  let mostMiB = 0;
   for await (const text of child.stderr.pipeThrough(new TextDecoderStream())) {
     process.stderr.write(text);
     errors.push({ text, afterS: (performance.now() - beganMs) / 1_000 });
-    peakMiB = Math.max(peakMiB, await readPeakMiB(child.pid));
+    mostMiB = Math.max(mostMiB, readPeakMiB(child.pid));
   }
   if ((await child.exited) !== 0) throw new Error('fetch did not succeed');
-  return { errors, cpuS: Number(child.resourceUsage()?.cpuTime.total) / 1e6, peakMiB };
+  return { errors, cpuS: Number(child.resourceUsage()?.cpuTime.total) / 1e6, mostMiB };
 }
 
 /** Returns 0 once the process has ended. Its `maxRSS` would be that of this process, if that is higher. */
-async function readPeakMiB(pid: number): Promise<number> {
-  const status = await Bun.file(`/proc/${pid}/status`)
-    .text()
-    .catch(() => '');
-  return Number(/^VmHWM:\s*(\d+)/m.exec(status)?.[1] ?? 0) / 1_024;
+function readPeakMiB(pid: number): number {
+  try {
+    return peakMiB(pid);
+  } catch {
+    return 0;
+  }
 }
 
 /** Returns the required files, with a table of rating areas as the landscape file. */
