@@ -38,12 +38,13 @@ export function send(
   value: unknown,
   signal: AbortSignal,
 ): Promise<Response> {
+  const body = JSON.stringify(value);
   return fetchWithRetries({
     url: api.url + path,
     makeInit: async () => ({
       method,
       headers: { authorization: `Bearer ${await api.newToken()}`, 'content-type': 'application/json' },
-      body: JSON.stringify(value),
+      body,
     }),
     read: async (response) => response,
     giveUp: ({ response, cause }) => response ?? throwUnreachable(api.url, cause),
