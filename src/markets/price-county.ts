@@ -2,7 +2,7 @@ import { nextTurn } from '../lib/in-turns.ts';
 import { toListedCosts } from '../plan/care/yearly-cost.ts';
 import { type Person, toHousehold } from '../plan/rating/household.ts';
 import { preload } from '../plan/rating/preload.ts';
-import { appliesAt, coversPartOf, monthlyPremium, type Place } from '../plan/rating/premium.ts';
+import { appliesAt, monthlyPremium, type Place, variesWithin } from '../plan/rating/premium.ts';
 import { maxPlansOfAllYears, TooManyPlans } from './find-plans.ts';
 import type { MarketReader } from './market-reader.ts';
 import type { StoredCard } from './shared-cards.ts';
@@ -47,7 +47,7 @@ export async function priceCounty(
   for (const year of years) {
     if (priced.size > 0) await nextTurn();
     for (const { plan, rates } of preload(await markets.cards(place.county, year))) {
-      isDivided ||= rates.some((each) => coversPartOf(each, place.county));
+      isDivided ||= variesWithin(rates, place.county);
       if (people.length === 0) {
         if (rates.some((each) => appliesAt(each, place)))
           priced.set(plan.objectId, { card: plan, costs: {} });

@@ -4,7 +4,7 @@ import { careYears, defaultPrices, findDefaultPrice, listUses } from '../care/ca
 import { type DrugData, HouseholdDrugs, noDrugData } from '../drugs/household-drugs.ts';
 import { withoutMixing } from '../rating/fictional.ts';
 import { hasTiers, type Market, oncePerMarket } from '../rating/market.ts';
-import { coversPartOf } from '../rating/premium.ts';
+import { variesWithin } from '../rating/premium.ts';
 import type { PlanCard } from '../rating/rate-card.ts';
 import { findAssistance } from '../subsidy/assistance.ts';
 import { law as currentLaw, type Law } from '../subsidy/law.ts';
@@ -83,7 +83,7 @@ export function isOfKind({ kind }: PlanCard, request: QuoteRequest): boolean {
 }
 
 const isDivided = oncePerMarket(({ cards, county }) =>
-  cards.some(({ rates }) => rates.some((each) => coversPartOf(each, county))),
+  cards.some(({ rates }) => variesWithin(rates, county)),
 );
 
 const pricedCareYears = Object.entries(careYears).map(([name, { label, care }]) => ({

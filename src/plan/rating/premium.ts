@@ -104,6 +104,10 @@ export interface Place {
 export const coversPartOf = ({ zipCodes }: Rates, county: string): boolean =>
   zipCodes?.[county] !== undefined;
 
+/** Whether a plan's price, or whether it is sold at all, can differ within the county. */
+export const variesWithin = (rates: readonly Rates[], county: string): boolean =>
+  rates.some((each) => coversPartOf(each, county));
+
 export function isValidOn(
   { validFrom, validTo }: { readonly validFrom?: string | undefined; readonly validTo?: string | undefined },
   day: string,

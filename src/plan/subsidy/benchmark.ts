@@ -9,7 +9,7 @@ import { isOfferedTo, priceCard } from '../rating/eligibility.ts';
 import { type Household, type Person, toTobaccoFreeHousehold } from '../rating/household.ts';
 import { type Market, oncePerMarket } from '../rating/market.ts';
 import { preload } from '../rating/preload.ts';
-import { coversPartOf, type Place, priceHousehold } from '../rating/premium.ts';
+import { type Place, priceHousehold, variesWithin } from '../rating/premium.ts';
 import type { PlanCard, RateCard } from '../rating/rate-card.ts';
 import { pediatricAgeLimit } from './programs.ts';
 
@@ -125,8 +125,7 @@ function priceAll(
   for (const card of preload(cards)) {
     const { plan } = card;
     if (!isOfferedTo(plan, household, place)) continue;
-    const dependsOnZipCode =
-      place.zipCode === undefined && card.rates.some((rates) => coversPartOf(rates, place.county));
+    const dependsOnZipCode = place.zipCode === undefined && variesWithin(card.rates, place.county);
     const premium = dependsOnZipCode ? findLowerBound(card, household) : priceCard(card, place, household);
     // Dental plans may be for adults only. Silver plans are sold at every age, so a missing age is a missing rate.
     if (premium === 'sold-elsewhere' || (premium === 'not-sold' && plan.kind.isDental)) continue;
