@@ -6,16 +6,12 @@ import { findPlans, maxCardBytes, maxCountyPlans, readPlans, TooManyPlans } from
 import { noYear } from './sale.ts';
 import { measureRateCard, type SharedCards, type StoredCard, type StoredRateCard } from './shared-cards.ts';
 
-const none: ReadonlyMap<string, unknown> = new Map();
-
-/** The rate cards of one county and year. */
+/** The rate cards of one county and year. It watches no `plans`, because their shared cards name their counties. */
 export class CountyCards implements Entry {
   readonly #shared: SharedCards;
   readonly #county: string;
   readonly #planYear: number;
   readonly places: readonly string[];
-  /** Their shared cards say which counties have them. */
-  readonly plans = none;
   /** In the order of their ids. For the whole country, maps would take several times the memory of the cards. */
   #cards: StoredRateCard[] = [];
   /** Whether a request may hold `#cards`, which then must not change. */

@@ -11,7 +11,6 @@ export class StateDrugLists implements Entry {
   readonly byPlan = new Map<string, DrugList>();
   bytes = 0;
   readonly places = [];
-  readonly plans = new Map();
 
   constructor(name: MarketName) {
     this.#name = name;
@@ -38,7 +37,6 @@ export class OrgDrugNames implements Entry {
   catalog: Catalog = toCatalog();
   bytes = 0;
   readonly places = [];
-  readonly plans = new Map();
 
   constructor(org: string) {
     this.#org = org;

@@ -28,7 +28,7 @@ export interface Entry {
   /** `apply` gets the changes of plans that have one of these among their `Change.places`, or in their shared card. */
   readonly places: readonly string[];
   /** It also gets those of these plans, by id. */
-  readonly plans: Pick<ReadonlyMap<string, unknown>, 'has' | 'keys'>;
+  readonly plans?: Pick<ReadonlyMap<string, unknown>, 'has' | 'keys'>;
   /** Whether a change has left it unable to answer, so that it must be loaded again. */
   readonly isStale?: boolean;
   load(source: Source): Promise<void>;

@@ -79,7 +79,7 @@ export async function readPlans(
   take: (id: string, version: PlanVersion | undefined) => void,
 ): Promise<void> {
   const caller = { org, all: org === undefined };
-  const batches = [...inGroups(ids, batchSize)];
+  const batches = inGroups(ids, batchSize);
   const read = (batch: readonly string[] = []) => Promise.all(batch.map((id) => readPlan(store, caller, id)));
   signal.throwIfAborted();
   let next = read(batches[0]);

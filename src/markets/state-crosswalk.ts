@@ -8,7 +8,6 @@ export class StateCrosswalk implements Entry {
   rows: Crosswalk = new Map();
   bytes = 0;
   readonly places = [];
-  readonly plans = new Map();
 
   constructor(name: MarketName) {
     this.#name = name;

@@ -9,7 +9,6 @@ export class StateZipCodes implements Entry {
   counties: ReadonlyMap<string, readonly string[]> = new Map();
   bytes = 0;
   readonly places = [];
-  readonly plans = new Map();
 
   constructor(org: string, state: string) {
     this.#org = org;

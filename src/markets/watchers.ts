@@ -15,12 +15,12 @@ export class Watchers {
 
   add(entry: Entry): void {
     for (const place of entry.places) this.#byPlace.add(place, entry);
-    for (const id of entry.plans.keys()) this.#byPlan.add(id, entry);
+    for (const id of entry.plans?.keys() ?? []) this.#byPlan.add(id, entry);
   }
 
   delete(entry: Entry): void {
     for (const place of entry.places) this.#byPlace.delete(place, entry);
-    for (const id of entry.plans.keys()) this.#byPlan.delete(id, entry);
+    for (const id of entry.plans?.keys() ?? []) this.#byPlan.delete(id, entry);
   }
 
   /**
@@ -37,7 +37,7 @@ export class Watchers {
       const before = entry.bytes;
       entry.apply(change);
       grownBytes += entry.bytes - before;
-      if (entry.plans.has(change.id)) this.#byPlan.add(change.id, entry);
+      if (entry.plans?.has(change.id)) this.#byPlan.add(change.id, entry);
       else this.#byPlan.delete(change.id, entry);
     }
     return grownBytes;
