@@ -33,6 +33,7 @@ const older = { people: [{ age: 64 }] };
 
 test.each([
   ['insurer-leaving', [plan('B1', 500)], { ...older, ...losing }],
+  ['turning-65', [plan('B1', 500)], { people: [{ age: 65 }] }],
   ['turning-65', cheaper(400), { ...older, ...losing }],
   ['credit-lost', cheaper(400), losing],
   ['plan-ending', calm, {}, { rows: [{ from: planId }] }],

@@ -47,8 +47,8 @@ export function findGroup(row: Renewed): GroupName {
   const { quote, request, conclusion } = row;
   if (quote === undefined) return 'needs-checking';
   if (conclusion === undefined) return 'no-plan';
-  if (quote.renewal?.hasInsurerLeft) return 'insurer-leaving';
   const { kind, increase, changes } = conclusion;
+  if (kind === 'insurer-leaves') return 'insurer-leaving';
   if (kind === 'medicare') return 'turning-65';
   if (kind === 'credit-lost') return 'credit-lost';
   if (kind === 'plan-ends') return 'plan-ending';
