@@ -32,7 +32,8 @@ function App(given: { readonly failure: string | undefined }) {
   const words = useLoaded(() => loadWords(language), language);
   if (words.value === undefined && words.error === undefined) return null;
   speak(isShopping ? words.value : undefined);
-  document.documentElement.lang = say.language;
+  // Even an unchanged value would restyle the whole page.
+  if (document.documentElement.lang !== say.language) document.documentElement.lang = say.language;
   return (
     <>
       <button class="skip" type="button" onClick={focusContent}>

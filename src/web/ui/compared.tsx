@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { type Query, toggle } from '../address/query.ts';
 import { listPlans, useLoaded } from '../api.ts';
 import { t } from '../messages/language.ts';
-import { navigate, toHref } from '../navigation/location.ts';
+import { navigate, readQuery, toHref } from '../navigation/location.ts';
 import { Link } from './parts.tsx';
 
 export const maxCompared = 4;
@@ -23,7 +23,8 @@ export function CompareBox(given: {
         aria-label={`${t('Compare')} ${given.name}`}
         checked={isChecked}
         disabled={ids.length >= maxCompared && !isChecked}
-        onChange={() => navigate(toHref({ compare: toggle(ids, given.id) }))}
+        // A row keeps its query while the next plans are loading.
+        onChange={() => navigate(toHref({ compare: toggle(readQuery().getAll('compare'), given.id) }))}
       />
       {given.children}
     </label>

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import type { ChangeLine } from '../../plan/document/describe.ts';
 import type { Changes } from '../address/query.ts';
 import type { Loading } from '../api.ts';
@@ -43,6 +43,13 @@ export function Loaded<Value>(given: {
       {value !== undefined && <div aria-busy={isOld}>{given.children(value)}</div>}
     </>
   );
+}
+
+/** Leaves its content as it is while the next is loading, so that a change renders a long list only once. */
+export function Kept(given: { readonly isBusy: boolean; readonly children: ComponentChildren }) {
+  const kept = useRef(given.children);
+  if (!given.isBusy) kept.current = given.children;
+  return <>{kept.current}</>;
 }
 
 export function Failure({ of: { error, retry } }: { readonly of: Loading<unknown> }) {

@@ -10,7 +10,7 @@ import { Band } from '../../ui/band.tsx';
 import { Compared } from '../../ui/compared.tsx';
 import { toScale } from '../../ui/cost-bar.tsx';
 import { Note } from '../../ui/note.tsx';
-import { Failure, useTitle } from '../../ui/parts.tsx';
+import { Failure, Kept, useTitle } from '../../ui/parts.tsx';
 import { openSheet, Sheet } from '../../ui/sheet.tsx';
 import { NextStep } from '../enroll/next-step.tsx';
 import { concludeRenewal } from '../renewal/conclusion.ts';
@@ -62,12 +62,13 @@ function Results({ query }: { readonly query: Query }) {
     if (quote !== undefined) returnToPlace(query);
   }, [quote === undefined]);
   if (refusal !== undefined && !found.isOld) return <Start query={query} refusal={refusal} />;
-  const renewing = quote && toRenewing(toRequest(quoted), quote);
+  const isBusy = found.isOld && found.error === undefined;
+  const renewing = quote?.renewal && toRenewing(toRequest(quoted), quote);
   const waiting = {
     title: found.error === undefined ? t('Finding your plans…') : t('We could not get your plans.'),
   };
   return (
-    <div class="results" aria-busy={found.isOld && found.error === undefined}>
+    <div class="results" aria-busy={isBusy}>
       <Title query={quoted} quote={quote} />
       <Band
         {...(renewing && !findNoPlans(renewing.quote)
@@ -87,7 +88,7 @@ function Results({ query }: { readonly query: Query }) {
         }
       />
       <Failure of={found} />
-      {quote && <Plans query={query} quoted={quoted} quote={quote} renewing={renewing} />}
+      {quote && <Plans query={query} quoted={quoted} quote={quote} renewing={renewing} isBusy={isBusy} />}
       <Sheet id="household" label={t('Your household')} done={t('Cancel')}>
         <HouseholdForm query={query} quote={quote} />
       </Sheet>
@@ -105,8 +106,9 @@ function Plans(given: {
   readonly quoted: Query;
   readonly quote: Quote;
   readonly renewing: Renewing | undefined;
+  readonly isBusy: boolean;
 }) {
-  const { query, quoted, quote, renewing } = given;
+  const { query, quoted, quote, renewing, isBusy } = given;
   const advice = <Advice query={quoted} shopper={readShopper(quoted)} quote={quote} />;
   if (findNoPlans(quote))
     return (
@@ -126,11 +128,13 @@ function Plans(given: {
         {renewing ? (
           <RenewalCard query={query} of={renewing} scale={scale} />
         ) : (
-          <Picks query={query} quote={quote} scale={scale} />
+          <Kept isBusy={isBusy}>
+            <Picks query={query} quote={quote} scale={scale} />
+          </Kept>
         )}
       </div>
       <Questions query={query} quote={quote} />
-      <Offers query={query} quoted={quoted} quote={quote} picked={picked} scale={scale} />
+      <Offers query={query} quoted={quoted} quote={quote} picked={picked} scale={scale} isBusy={isBusy} />
       <OfferNotes query={quoted} quote={quote} />
       <Share query={query} quote={quote} />
       {query.has('compare') ? (

@@ -3,7 +3,7 @@ import type { Quote, QuoteItem } from '../../../plan/types.ts';
 import { type Query, readPage } from '../../address/query.ts';
 import { countPlans, type Text, t } from '../../messages/language.ts';
 import { navigate, toHref } from '../../navigation/location.ts';
-import { Link } from '../../ui/parts.tsx';
+import { Kept, Link } from '../../ui/parts.tsx';
 import { openSheet } from '../../ui/sheet.tsx';
 import { NoPlans } from './no-plans.tsx';
 import { OfferCard } from './offer-card.tsx';
@@ -23,6 +23,7 @@ export function Offers(given: {
   /** The plans that stand above the list. */
   readonly picked: readonly QuoteItem[];
   readonly scale: number;
+  readonly isBusy: boolean;
 }) {
   const { query, quoted, quote, scale } = given;
   const { total } = quote;
@@ -68,9 +69,11 @@ export function Offers(given: {
       {items.length > 0 && (
         <div class="card">
           <ol class="offers" aria-labelledby="count">
-            {items.map((item) => (
-              <OfferCard key={item.objectId} query={query} quote={quote} item={item} scale={scale} />
-            ))}
+            <Kept isBusy={given.isBusy}>
+              {items.map((item) => (
+                <OfferCard key={item.objectId} query={query} quote={quote} item={item} scale={scale} />
+              ))}
+            </Kept>
           </ol>
           {items.length < count && <ShowMore query={query} />}
         </div>
