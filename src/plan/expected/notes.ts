@@ -10,6 +10,9 @@ import { tableServices } from './table.ts';
 /** Whether a plan lacks so many prices that its estimate is rough, as in the files of state exchanges. */
 const isRough = (assumed: readonly string[]): boolean => 2 * assumed.length > tableServices.length;
 
+/** Most plans leave out the price of some rare service, which changes the estimate little. */
+export const isMinor = ({ code }: { readonly code: string }): boolean => code === 'assumed-price';
+
 /** @param assumed the services whose price had to be assumed; undefined if the plan has no estimate */
 export function noteEstimate(assumed: readonly string[] | undefined): PlanNote[] {
   if (assumed === undefined) {

@@ -19,10 +19,6 @@ export function SearchField(
         {...attributes}
         type="search"
         autocomplete="off"
-        // In a larger form, Enter would leave before anything is chosen.
-        onKeyDown={(event) =>
-          event.key === 'Enter' && event.currentTarget.closest('.household') && event.preventDefault()
-        }
         onInput={({ currentTarget }) => onInput(currentTarget.value)}
       />
     </div>

@@ -1,4 +1,5 @@
 import { isDrugNote } from '../../../plan/drugs/notes.ts';
+import { isMinor } from '../../../plan/expected/notes.ts';
 import { toYearCosts } from '../../../plan/expected/year-costs.ts';
 import type { AssumptionCode } from '../../../plan/quote/note-codes.ts';
 import { isYearOver } from '../../../plan/quote/source.ts';
@@ -18,7 +19,7 @@ import { type Loss, toLoss } from '../enroll/loss.ts';
 import { listAssumptions } from '../finder/notes.tsx';
 import { readKind } from '../finder/quotes.ts';
 import { describeShopper } from '../finder/summary.ts';
-import { isMinor, Warnings } from '../plan/warnings.tsx';
+import { Warnings } from '../plan/warnings.tsx';
 import { type Compared, toShortName } from './compared.ts';
 import type { Verdict } from './conclusion.ts';
 import type { Printout } from './print-form.tsx';

@@ -102,6 +102,15 @@ export function HouseholdForm(given: {
       class="household"
       aria-label={t('Your household')}
       onInput={() => setFailure('')}
+      // In a search for a plan or a drug, Enter would leave before anything is chosen.
+      onKeyDown={(event) => {
+        if (
+          event.key === 'Enter' &&
+          event.target instanceof HTMLInputElement &&
+          event.target.type === 'search'
+        )
+          event.preventDefault();
+      }}
       onSubmit={(event) => {
         event.preventDefault();
         setFailure('');

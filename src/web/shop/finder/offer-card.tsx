@@ -1,5 +1,6 @@
 import { type Price, toDollars } from '../../../plan/care/cost-sharing.ts';
 import { isDrugNote } from '../../../plan/drugs/notes.ts';
+import { isMinor } from '../../../plan/expected/notes.ts';
 import { toShownId } from '../../../plan/id.ts';
 import type { Quote, QuoteItem } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
@@ -31,8 +32,7 @@ export function OfferCard(given: {
   const services = (item.services ?? []).filter(
     ({ service }) => service !== doctorVisit || shopper.services.includes(service),
   );
-  // Nearly every plan leaves a rare price unstated, which its own page says.
-  const notes = (item.notes ?? []).filter((note) => !isDrugNote(note) && note.code !== 'assumed-price');
+  const notes = (item.notes ?? []).filter((note) => !isDrugNote(note) && !isMinor(note));
   return (
     <PlanRow
       item={item}

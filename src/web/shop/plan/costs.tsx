@@ -1,3 +1,4 @@
+import { isMinor } from '../../../plan/expected/notes.ts';
 import { toYearCosts } from '../../../plan/expected/year-costs.ts';
 import type { Plan } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
@@ -6,7 +7,6 @@ import { Axis, BarKey, CostBar, toScale } from '../../ui/cost-bar.tsx';
 import { type Figure, Figures } from '../../ui/figures.tsx';
 import type { Offer } from '../finder/quotes.ts';
 import { listFigures, noteCovered } from './figures.ts';
-import { isMinor } from './warnings.tsx';
 
 const inBar: readonly Figure['term'][] = ['expectedCost', 'badYear', 'worstCase'];
 

@@ -1,11 +1,9 @@
+import { isMinor } from '../../../plan/expected/notes.ts';
 import { isYes } from '../../../plan/kind.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { Note } from '../../ui/note.tsx';
 import { describeFictional, listOfferNotes } from '../finder/notes.tsx';
 import type { Offer } from '../finder/quotes.ts';
-
-/** Most plans leave out the price of some rare service, which changes the estimate little. */
-export const isMinor = ({ code }: { readonly code: string }): boolean => code === 'assumed-price';
 
 export const listMajorNotes = (offer: Offer): string[] =>
   listOfferNotes({
