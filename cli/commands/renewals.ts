@@ -1,6 +1,7 @@
 import { CliError } from '../../local/cli-error.ts';
 import { onInterrupt } from '../../local/interrupt.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
+import { findToday } from '../../src/lib/days.ts';
 import { describeClient, listGroups } from '../../src/people-files/book/groups.ts';
 import { readBook } from '../../src/people-files/book/read-book.ts';
 import { type Renewed, renewBook } from '../../src/people-files/book/renew-book.ts';
@@ -57,7 +58,7 @@ export const renewals = defineCommand(
       if (response.status === 422) return { refusal };
       throw new CliError(`The clients were not quoted: ${refusal}`);
     });
-    const today = new Date().toISOString().slice(0, 10);
+    const today = findToday();
     await write(toRenewalSheets(result, today), signal);
 
     const problems = listProblems(result);

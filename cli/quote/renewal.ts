@@ -1,5 +1,6 @@
 /** A renewal for a terminal. */
 
+import { findToday } from '../../src/lib/days.ts';
 import { toDollars } from '../../src/plan/care/cost-sharing.ts';
 import { roundToTen } from '../../src/plan/money.ts';
 import { conclude } from '../../src/plan/renewal/conclusion.ts';
@@ -11,11 +12,7 @@ export function describeRenewal(request: QuoteRequest, quote: Quote, now: Date):
   // An earlier version of the server sends no alternatives.
   if (renewal?.alternatives === undefined) return renewal ? [renewal.detail] : [];
   const renewed = { ...quote, renewal };
-  const { title, text } = describeConclusion(
-    conclude(request, renewed),
-    renewed,
-    now.toISOString().slice(0, 10),
-  );
+  const { title, text } = describeConclusion(conclude(request, renewed), renewed, findToday(now));
   return [...(text.includes(renewal.detail) ? [] : [renewal.detail]), `${title} ${text}`.trim()];
 }
 

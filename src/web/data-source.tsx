@@ -1,3 +1,4 @@
+import { toLongDay } from '../lib/days.ts';
 import { loadPublished, useLoaded } from './api.ts';
 import { say, t } from './messages/language.ts';
 import { Banners } from './ui/parts.tsx';
@@ -35,10 +36,7 @@ export function OutdatedSite() {
       ),
     );
   if (uncheckedSince !== undefined) {
-    const date = new Date(uncheckedSince).toLocaleDateString(say.language, {
-      dateStyle: 'long',
-      timeZone: 'UTC',
-    });
+    const date = toLongDay(uncheckedSince, say.language);
     texts.push(
       t('This site has not been checked for updates since {date}. Plans and prices may have changed.', {
         date,

@@ -1,5 +1,6 @@
 /** What surrounds every view. */
 
+import { findToday, toLongDay } from '../lib/days.ts';
 import { hasPlace, keepLanguage, type Query } from './address/query.ts';
 import { DataSource } from './data-source.tsx';
 import { listOtherLanguages, say, t } from './messages/language.ts';
@@ -118,7 +119,7 @@ export function Footer({ query, isShopping, onSignIn }: Frame) {
       </div>
       {isPublished && <DataSource />}
       <p class="paper">
-        {siteName}, {new Date().toLocaleDateString(say.language, { dateStyle: 'long' })}. {location.href}
+        {siteName}, {toLongDay(findToday(), say.language)}. {location.href}
       </p>
     </footer>
   );

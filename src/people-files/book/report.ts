@@ -1,5 +1,7 @@
 /** A book's renewals in words, and as the sheets of a workbook. */
+
 import { count } from '../../lib/count.ts';
+import { findToday } from '../../lib/days.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import { toMoney } from '../../plan/care/cost-sharing.ts';
 import { splitVariant, toShownId, variantLabels } from '../../plan/id.ts';
@@ -209,7 +211,7 @@ function listColumns(planYear: number, today: string): ItemColumn<Renewed>[] {
   ];
 }
 
-export function toRenewalSheets(renewals: Renewals, today = new Date().toISOString().slice(0, 10)): Sheet[] {
+export function toRenewalSheets(renewals: Renewals, today = findToday()): Sheet[] {
   const { book, rows } = renewals;
   const problems = listProblems(renewals);
   return [

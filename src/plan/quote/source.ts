@@ -1,4 +1,5 @@
 /** Where the plans of an answer come from. */
+import { toLongDay } from '../../lib/days.ts';
 import type { Market } from '../rating/market.ts';
 import type { Note, PlanSource } from '../types.ts';
 
@@ -58,7 +59,7 @@ export function describeSource(source: PlanSource | undefined): string | undefin
   if (source === undefined || (source.publisher ?? source.date) === undefined) return undefined;
   const { publisher = 'an unnamed source', date, landscape } = source;
   const name = publisher === 'CMS' ? 'the Centers for Medicare & Medicaid Services (CMS)' : publisher;
-  const day = date && new Date(date).toLocaleDateString('en-US', { dateStyle: 'long', timeZone: 'UTC' });
+  const day = date && toLongDay(date);
   return `Plans and rates come from ${name}, ${day ? `as of ${day}` : 'in files without a date'}. ${landscapeTexts[landscape]}`;
 }
 

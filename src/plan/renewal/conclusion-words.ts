@@ -1,4 +1,5 @@
 /** A renewal's conclusion in two lines of English, for a broker's list and the terminal. */
+import { toLongDay } from '../../lib/days.ts';
 import { toDollars } from '../care/cost-sharing.ts';
 import { splitName } from '../plan-name.ts';
 import type { QuoteItem } from '../types.ts';
@@ -164,9 +165,6 @@ function describeNearMiss({ assumptions }: RenewalQuote): string | false {
   return `Income is ${toDollars(distance)} over the limit for a credit of ${toDollars(credit)} a month.`;
 }
 
-const dayFormat = new Intl.DateTimeFormat('en-US', { dateStyle: 'long', timeZone: 'UTC' });
-const toDay = (day: string): string => dayFormat.format(new Date(day));
-
 function describeMedicare(
   { medicare, isAllMedicare, mustChoose }: Conclusion,
   { planYear, people }: RenewalQuote,
@@ -193,12 +191,12 @@ function describeMedicare(
   const { start, signUpFrom, signUpTo } = dates;
   const signUp =
     today < signUpFrom
-      ? `Sign-up opens ${toDay(signUpFrom)}.`
+      ? `Sign-up opens ${toLongDay(signUpFrom)}.`
       : today <= signUpTo
-        ? `Sign-up is open until ${toDay(signUpTo)}.`
-        : `Sign-up ended ${toDay(signUpTo)}: ask Social Security how to join.`;
+        ? `Sign-up is open until ${toLongDay(signUpTo)}.`
+        : `Sign-up ended ${toLongDay(signUpTo)}: ask Social Security how to join.`;
   return {
     title,
-    text: join(`It ${today < start ? 'can' : 'could'} start ${toDay(start)}.`, signUp, second),
+    text: join(`It ${today < start ? 'can' : 'could'} start ${toLongDay(start)}.`, signUp, second),
   };
 }

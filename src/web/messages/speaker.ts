@@ -18,7 +18,7 @@ export function toSpeaker(language: string, catalog: Catalog) {
     // ICU has no test for an absent value, so messages select on `none`.
     i18n._(key, new Proxy(values, { get: (_, name: string) => values[name] ?? 'none' }), { formats });
   return {
-    locale,
+    language,
     text: (text: string, values?: Values) => format(toKey(text), values),
     say: <Id extends keyof RuleMessages>(id: Id, ...[values]: ValuesOf<RuleMessages[Id]>) =>
       format(id, values),

@@ -1,4 +1,5 @@
 /** Says everything from a catalog. Only those who read a translation download this script. */
+import { toLongDay } from '../../lib/days.ts';
 import { namedServices } from '../../plan/care/service-words.ts';
 import { isYearOver } from '../../plan/quote/source.ts';
 import type { PlanSource } from '../../plan/types.ts';
@@ -41,10 +42,11 @@ export function translate(language: string, catalog: Catalog): Words {
   };
 }
 
-function saySource({ say, locale }: Speaker, { publisher, date, landscape }: PlanSource): string | undefined {
+function saySource(
+  { say, language }: Speaker,
+  { publisher, date, landscape }: PlanSource,
+): string | undefined {
   if ((publisher ?? date) === undefined) return undefined;
-  const day = date
-    ? new Date(date).toLocaleDateString(locale, { dateStyle: 'long', timeZone: 'UTC' })
-    : 'none';
+  const day = date ? toLongDay(date, language) : 'none';
   return say('source', { publisher: publisher ?? 'none', day, landscape });
 }

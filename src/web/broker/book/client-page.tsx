@@ -1,4 +1,5 @@
 import { useEffect, useMemo } from 'preact/hooks';
+import { findToday } from '../../../lib/days.ts';
 import { describeClient } from '../../../people-files/book/groups.ts';
 import type { Renewed } from '../../../people-files/book/renew-book.ts';
 import { listRemarks } from '../../../people-files/book/report.ts';
@@ -17,7 +18,7 @@ import { changeClient, removeClients } from '../clients/changes.ts';
 import { findContact, findQuery, findYear, nameClient } from '../clients/household.ts';
 import type { SavedClient } from '../clients/list.ts';
 import { Action, StorageFault } from '../clients/list-notes.tsx';
-import { findToday, type OpenList } from '../clients/use-list.ts';
+import type { OpenList } from '../clients/use-list.ts';
 import { Phone } from './client-table.tsx';
 import { Proposals } from './proposal.tsx';
 import { useRenewals, type Work } from './use-renewals.ts';

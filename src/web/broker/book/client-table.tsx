@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { findToday } from '../../../lib/days.ts';
 import { describeClient, findGroup, type GroupName } from '../../../people-files/book/groups.ts';
 import type { Renewed } from '../../../people-files/book/renew-book.ts';
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
@@ -8,7 +9,7 @@ import { toPhoneHref } from '../../ui/exchange.ts';
 import { Icon, type IconName } from '../../ui/icon.tsx';
 import { changeClient } from '../clients/changes.ts';
 import { findContact, nameClient } from '../clients/household.ts';
-import { findToday, type OpenList } from '../clients/use-list.ts';
+import type { OpenList } from '../clients/use-list.ts';
 import { keepScrollOverReload } from './scroll.ts';
 import type { Entry, WorkGroup } from './use-renewals.ts';
 import { findNumber, formatPhone, listContradictions } from './work.ts';

@@ -1,4 +1,5 @@
 /** What a proposal tells a client first, in the language of the page. The amounts are those of the renewal's conclusion. */
+import { toLongDay } from '../../../lib/days.ts';
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
 import { lacksSpecialtyDrug } from '../../../plan/drugs/notes.ts';
 import { splitName } from '../../../plan/plan-name.ts';
@@ -24,9 +25,6 @@ export interface Case {
 export type Sentence = string | false | undefined;
 
 export const join = (...sentences: Sentence[]): string => [...new Set(sentences)].filter(Boolean).join(' ');
-
-const toLongDay = (day: string): string =>
-  new Date(day).toLocaleDateString(`${say.language}-US`, { dateStyle: 'long', timeZone: 'UTC' });
 
 export const toDate = (today: string): Date => new Date(`${today}T12:00`);
 
@@ -129,9 +127,9 @@ function describeSignUp({ isDue, dates }: NewToMedicare, { quote, today }: Case)
           year: quote.planYear,
         });
   const [start, first, last] = [
-    toLongDay(dates.start),
-    toLongDay(dates.signUpFrom),
-    toLongDay(dates.signUpTo),
+    toLongDay(dates.start, say.language),
+    toLongDay(dates.signUpFrom, say.language),
+    toLongDay(dates.signUpTo, say.language),
   ];
   return today > dates.signUpTo
     ? t('The first sign-up period for Medicare ended on {last}. Ask Social Security how to join.', { last })

@@ -1,5 +1,7 @@
 /** One page for a client, in their language. */
+
 import type { ComponentChildren } from 'preact';
+import { findToday } from '../../../lib/days.ts';
 import { toMoney } from '../../../plan/care/cost-sharing.ts';
 import { toYearCosts } from '../../../plan/expected/year-costs.ts';
 import type { QuotePerson } from '../../../plan/types.ts';
@@ -14,7 +16,6 @@ import { PlanRow } from '../../ui/plan-row.tsx';
 import type { Agency } from '../../ui/print/agency.ts';
 import { NextStep, Paper } from '../../ui/print/paper.tsx';
 import { findContact } from '../clients/household.ts';
-import { findToday } from '../clients/use-list.ts';
 import { Benefits } from './benefits.tsx';
 import { listAssumptions, listCautions } from './cautions.ts';
 import { type Case, isBeforeCredit, listPlans, openLetter, type Shown } from './letter.ts';

@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'preact/hooks';
 import { count } from '../../../lib/count.ts';
+import { findToday } from '../../../lib/days.ts';
 import type { Renewals } from '../../../people-files/book/renew-book.ts';
 import { listNotes, listWarnings, toRenewalSheets } from '../../../people-files/book/report.ts';
 import { findEnrollment } from '../../../plan/enrollment/enrollment.ts';
@@ -24,7 +25,7 @@ import {
   NewYear,
   StorageFault,
 } from '../clients/list-notes.tsx';
-import { findToday, type OpenList } from '../clients/use-list.ts';
+import type { OpenList } from '../clients/use-list.ts';
 import { ClientTable } from './client-table.tsx';
 import type { useRenewals, Work } from './use-renewals.ts';
 import { findNext, isFound, listCalls } from './work.ts';

@@ -1,7 +1,9 @@
 /** Takes an export or a downloaded copy into the list. The first export starts the list; a later one shows what it would change. */
+
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import exampleText from '../../../../examples/clients.csv' with { type: 'text' };
 import { count } from '../../../lib/count.ts';
+import { findToday } from '../../../lib/days.ts';
 import type { Book } from '../../../people-files/book/read-book.ts';
 import { findShoppingYear } from '../../../plan/enrollment/enrollment.ts';
 import { toReason, useLoaded } from '../../api.ts';
@@ -13,7 +15,7 @@ import { type Source, toSource, toSpreadsheet } from '../spreadsheet/source.ts';
 import { addList, importBook, type Update } from './changes.ts';
 import { nameClient } from './household.ts';
 import { readCopy } from './list.ts';
-import { findToday, type OpenList } from './use-list.ts';
+import type { OpenList } from './use-list.ts';
 
 const example = new File([exampleText], 'example-clients.csv', { type: 'text/csv' });
 const [minYear, maxYear] = [2000, 2999];

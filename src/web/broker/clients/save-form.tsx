@@ -1,3 +1,4 @@
+import { findToday } from '../../../lib/days.ts';
 import { toMoney } from '../../../plan/care/cost-sharing.ts';
 import { type Query, toQuery } from '../../address/query.ts';
 import { readShopper } from '../../address/shopper.ts';
@@ -6,7 +7,7 @@ import { navigate } from '../../navigation/location.ts';
 import { Band } from '../../ui/band.tsx';
 import { findNamesakes, saveHousehold } from './changes.ts';
 import { StorageFault } from './list-notes.tsx';
-import { findToday, type OpenList } from './use-list.ts';
+import type { OpenList } from './use-list.ts';
 
 function describeHousehold(query: Query): string {
   const { people, income } = readShopper(query);

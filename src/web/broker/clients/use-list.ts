@@ -27,6 +27,3 @@ export function useList(): OpenList {
   };
   return { ...stored, act, change: (change, keeps) => act(() => store.change(change, keeps)) };
 }
-
-/** Swedish writes a local day as ISO 8601 does. */
-export const findToday = (): string => new Date().toLocaleDateString('sv');

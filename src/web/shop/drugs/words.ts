@@ -1,5 +1,6 @@
 /** Says how a plan covers a drug. Cards, comparisons, proposals and workbooks use the same words. */
 
+import { toLongDay } from '../../../lib/days.ts';
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
 import { isUncoveredSpecialty, listRestrictions, nameDrug } from '../../../plan/drugs/notes.ts';
 import {
@@ -99,11 +100,7 @@ export function nameOwnDrug(drug: QuotedDrug, all: readonly QuotedDrug[]): strin
 
 export function describeDrugList({ drugListDate }: QuoteItem): string {
   if (drugListDate === undefined) return t('We do not have this plan’s drug list.');
-  const date = new Date(drugListDate).toLocaleDateString(say.language, {
-    dateStyle: 'long',
-    timeZone: 'UTC',
-  });
-  return t('Drug list as of {date}.', { date });
+  return t('Drug list as of {date}.', { date: toLongDay(drugListDate, say.language) });
 }
 
 /** Returns a sentence for each drug whose coverage changes, or may change. */

@@ -1,5 +1,7 @@
 /** A document for a client or an employer. The screen shows it as a sheet, and a page that has one prints nothing else. */
+
 import type { ComponentChildren } from 'preact';
+import { findToday, toLongDay } from '../../../lib/days.ts';
 import { say } from '../../messages/language.ts';
 import { siteName } from '../../site.ts';
 import type { Agency } from './agency.ts';
@@ -43,7 +45,7 @@ export function Paper({ agency, subject, title, lead, smallPrint, children, ...g
       </div>
       {children}
       <footer>
-        {new Date().toLocaleDateString(`${say.language}-US`, { dateStyle: 'long' })} · {smallPrint}
+        {toLongDay(findToday(), say.language)} · {smallPrint}
       </footer>
     </article>
   );

@@ -1,0 +1,17 @@
+/** Making a format takes far longer than using it. */
+const formats = new Map<string, Intl.DateTimeFormat>();
+
+/** Returns a day such as `2027-01-15` as `January 15, 2027`. What is no day stays as it is. */
+export function toLongDay(day: string, language = 'en'): string {
+  const date = new Date(day);
+  if (Number.isNaN(date.getTime())) return day;
+  const format =
+    formats.get(language) ??
+    new Intl.DateTimeFormat(`${language}-US`, { dateStyle: 'long', timeZone: 'UTC' });
+  formats.set(language, format);
+  return format.format(date);
+}
+
+/** Returns the day of this device's time zone, such as `2027-01-15`. */
+export const findToday = (now = new Date()): string =>
+  new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
