@@ -17,7 +17,7 @@ export interface Choice {
   readonly hours: number | undefined;
 }
 
-const penDoses = /[\d.]+ mg(?:, [\d.]+ mg)* dose /i;
+const penDoses = /(?<![\d.])[\d.]+ mg(?:, [\d.]+ mg){0,9} dose /i;
 const volume = /(?<![/\d.])[\d.]+ ml\b/i;
 const isPen = (text: string) => /\b(?:pen injector|cartridge)\b/i.test(text);
 const round = (value: number) => Number(value.toPrecision(3));
@@ -72,17 +72,17 @@ function describeDose({ genericName = '' }: DrugName, choice: Choice): string | 
   if (product.strength === undefined || product.strength.startsWith('{')) return product.strength;
   let text = product.strength
     .replace(penDoses, '')
-    .replaceAll(/\[.*\]|\ba?nda\d+|\b\d+ (?:puff|actuat)\b/gi, '');
+    .replaceAll(/\[[^[\]]*\]|\ba?nda\d+|\b\d+ (?:puff|actuat)\b/gi, '');
   const [amount, other] = amounts;
   if (isPen(text) || text.includes(`/${doseVolume} ml`)) text = text.replace(volume, '');
   if (amount !== undefined && other === undefined) {
     const at = text.toLowerCase().indexOf(`${genericName.toLowerCase()} `);
     if (genericName !== '' && at >= 0) text = text.slice(0, at) + text.slice(at + genericName.length);
-    text = text.replace(/[\d.]+(?:-[\d.]+){3} mg/, `${amount.value} mg`);
+    text = text.replace(/(?<![\d.])[\d.]+(?:-[\d.]+){3} mg/, `${amount.value} mg`);
     if (doseVolume !== undefined && amount.unit === 'mg' && amount.rate !== undefined && /mg\/ml/i.test(text))
       text = text
         .replace(volume, '')
-        .replace(/[\d.,]+ mg\/ml/i, `${round(amount.rate * doseVolume)} mg/${doseVolume} ml`);
+        .replace(/(?<![\d.,])[\d.,]+ mg\/ml/i, `${round(amount.rate * doseVolume)} mg/${doseVolume} ml`);
   }
   const doses = [...new Set(choice.penDoses.map(({ value }) => value))].sort((a, b) => a - b);
   return `${text} ${doses.length === 0 ? '' : `(${doses.join(', ')} mg/dose)`}`.replaceAll(/ +/g, ' ').trim();

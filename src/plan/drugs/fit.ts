@@ -69,7 +69,7 @@ export function readQuery(text: string): Query {
 
 export function readName(item: DrugName): Name {
   const split = (text: string | undefined) =>
-    text?.split(/ \/ |(?<!\d ?[a-z]*)\/(?=[a-z])/i).map(readWords) ?? [];
+    text?.split(/ \/ |\/(?<!\d ?[a-z]*\/)(?=[a-z])/i).map(readWords) ?? [];
   return {
     item,
     parts: split(toShortName(item)),

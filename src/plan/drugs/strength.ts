@@ -32,9 +32,9 @@ const units: readonly (readonly [spellings: RegExp, unit: string, factor: number
 ];
 const divisors: Readonly<Record<string, number>> = { ml: 1, g: 1, gm: 1, mg: 0.001, hr: 1, day: 24 };
 
-const number = String.raw`\d*\.?\d+`;
+const number = String.raw`(?:\d*\.)?\d+`;
 /** Such as `20-12.5 mg`, `400 mg/5 ml`, `90 mcg/puff`, and `24 hr`. In `5 mg/325 mg`, the slash separates ingredients. */
-const quantity = new RegExp(
+export const quantity = new RegExp(
   String.raw`(${number}(?: ?[-/] ?${number}(?![\d.]| ?ml))*)[ -]?` +
     `(%|(?:mg|mcg|ug|gm?|grams?|meq|uni?ts?|iu|ml|h(?:ou)?rs?|puffs?|actuat)(?![a-z]))?` +
     `(?:(?: ?/ ?| per )(?:(${number}) ?(?=ml|hr))?(ml|gm?|mg|hr|day|puff|act[a-z]*|spray|inh|dose)(?![a-z]))?`,

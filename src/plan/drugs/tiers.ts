@@ -2,7 +2,7 @@
 
 const numberWords = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 /** `TIER-TWO` holds generics at one insurer and brands at another, so a number says nothing. */
-const number = new RegExp(`^(?:[1-9][a-z]?|${numberWords.slice(1).join('|')})$`);
+const isNumber = (word: string) => /^[1-9][a-z]?$/.test(word) || numberWords.indexOf(word) > 0;
 const filler = /^(?:tier|drugs?|medications?)$/;
 /** Some insurers write these without anything between them. */
 const joinedWords =
@@ -24,10 +24,10 @@ export function readTier(name: string): Tier {
     .filter((word) => word !== '' && !filler.test(word));
   return {
     words: all
-      .filter((word) => !number.test(word))
+      .filter((word) => !isNumber(word))
       .join('-')
       .replace(/^(generic|brand|specialty)-((?:non-)?preferred)$/, '$2-$1'),
-    number: all.filter((word) => number.test(word)).join('-'),
+    number: all.filter(isNumber).join('-'),
   };
 }
 

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'bun:test';
 // The checker in plain JavaScript. The main entry of the package would start a worker or another program.
 import { checkSync } from 'recheck/lib/browser.js';
 import ts from 'typescript';
+import { quantity } from '../../src/plan/drugs/strength.ts';
 import { expectLinearTime } from '../support/linear-time.ts';
 import { type FoundPattern, findPatterns, findPatternsIn } from './find.ts';
 
@@ -44,7 +45,8 @@ function* worstCases(source: string): Generator<string> {
   }
 }
 
-const distinct = new Map(patterns.map((one) => [`/${one.source}/${one.flags}`, one]));
+const composed = { source: quantity.source, flags: quantity.flags, at: 'plan/drugs/strength.ts' };
+const distinct = new Map([...patterns, composed].map((one) => [`/${one.source}/${one.flags}`, one]));
 
 describe('every regular expression takes linear time', () => {
   test.each([...distinct.values()].map((one) => [one.at, one] as const))(
@@ -62,9 +64,12 @@ describe('every regular expression takes linear time', () => {
     600_000,
   );
 
-  test('and none is built at run time', () => {
+  test('and no other is built at run time', () => {
     // The format `regex` of ajv-formats: it is bundled, but no schema uses it.
-    expect(dynamic).toEqual(['routes/generated/validators.js in regex']);
+    expect(dynamic.toSorted()).toEqual([
+      `${composed.at} in no function`,
+      'routes/generated/validators.js in regex',
+    ]);
   });
 });
 
