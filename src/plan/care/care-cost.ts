@@ -1,7 +1,7 @@
 /** What a household pays for a year of care in a plan's first network tier. Amounts are in cents. */
 import type { InsulinCap } from '../drugs/insulin-cap.ts';
 import { takeShare, toCents } from '../money.ts';
-import type { Limits, PlanCard } from '../rating/rate-card.ts';
+import type { Limit, Limits, PlanCard } from '../rating/rate-card.ts';
 import { chargeCopay, findTariff, notCovered, type Phase, type Tariff } from './tariff.ts';
 
 /** One person's use of one service, `count` times in a row. */
@@ -62,11 +62,7 @@ class Balance {
 }
 
 /** Returns the amounts that apply to each person and, for more than one, to all together. In dollars, as stored. */
-export function findLimits(
-  limits: Limits,
-  householdSize: number,
-  name: 'deductible' | 'drugDeductible' | 'outOfPocketLimit',
-) {
+export function findLimits(limits: Limits, householdSize: number, name: Limit) {
   if (householdSize === 1) return { perPerson: limits[name], family: undefined };
   const [family, perPerson] = familyNames[name];
   return { perPerson: limits[perPerson] ?? limits[name], family: limits[family] };

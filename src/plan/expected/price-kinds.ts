@@ -5,7 +5,7 @@
 import { findLimits, type Use } from '../care/care-cost.ts';
 import { chargeCopay, findTariff, type Phase } from '../care/tariff.ts';
 import { toCents } from '../money.ts';
-import type { PlanCard } from '../rating/rate-card.ts';
+import type { Limit, PlanCard } from '../rating/rate-card.ts';
 import { type ByKind, kindCount } from './chances.ts';
 import { type SpreadUse, toUseTerms } from './kinds-of-year.ts';
 import { usualCoinsurance } from './table.ts';
@@ -59,11 +59,7 @@ export function priceKinds(
   return costs;
 }
 
-function findLimit(
-  { limits }: Design,
-  householdSize: number,
-  name: Parameters<typeof findLimits>[2],
-): number | undefined {
+function findLimit({ limits }: Design, householdSize: number, name: Limit): number | undefined {
   const { perPerson, family } = findLimits(limits, householdSize, name);
   const dollars = perPerson ?? family;
   return dollars === undefined ? undefined : toCents(dollars);

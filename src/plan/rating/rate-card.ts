@@ -13,7 +13,8 @@ export type BenefitTerms = Sparse<
 >;
 
 /** Deductibles and out-of-pocket maximums in the first network tier. In dollars, as stored. */
-export type Limits = Sparse<Omit<CostShares, '_org' | 'objectId' | 'objectType' | 'copay' | 'otherTiers'>>;
+export type Limits = Sparse<Pick<CostShares, Limit | `family${Capitalize<Limit>}${'' | 'PerPerson'}`>>;
+export type Limit = 'deductible' | 'drugDeductible' | 'outOfPocketLimit';
 
 /** Objects that all have every property, if only as undefined, are read several times as fast as those of many shapes. */
 type Uniform<Value> = Record<keyof Value, unknown>;
