@@ -62,7 +62,7 @@ export const suites: readonly Suite[] = [
   command('generated', 30, ['bun', 'generator/main.ts', 'generate', '--check']),
   tests('contract', 60, ['test/contract'], { tools: [oasdiff] }),
   tests('unit', 150, ['src', 'generator', 'local', 'cli', 'workshop', 'load'], { tools: [jsonSchemaSuite] }),
-  tests('patterns', 90, ['test/patterns'], { long: true }),
+  tests('patterns', 90, ['test/patterns']),
   tests('published', 480, ['test/published'], { lane: 'late', programs: ['chromium'] }),
   tests('model', 240, ['model'], { long: true }),
   // It starts its own Redis, which is installed with the other engines.
@@ -103,7 +103,7 @@ export const suites: readonly Suite[] = [
   onEngines('pacts', 60, { lane: 'instance' }),
   onEngines('load', 60, { lane: 'instance' }),
   onEngines('fuzz', 240, { lane: 'alone', tools: [python], long: true }),
-  onEngines('evolution', 120, { lane: 'alone', long: true }),
+  onEngines('evolution', 120, { lane: 'alone' }),
   // As `cache`.
   onEngines('bulk-load', 240, { lane: 'background', long: true }),
   onEngines('fairness', 240, { lane: 'alone', long: true }),
