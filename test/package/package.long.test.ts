@@ -71,7 +71,13 @@ describe.each([
     const files = makeMarketFiles([400, 450]);
     for (const [file, text] of Object.entries(files)) writeFileSync(join(home, file), text);
     expect(await alone('publish', 'site', ...Object.keys(files))).toMatchObject({ code: 0 });
-    expect(readdirSync(join(home, 'site')).sort()).toEqual(['data', 'index.html', 'page', 'planbase.json']);
+    expect(readdirSync(join(home, 'site')).sort()).toEqual([
+      '404.html',
+      'data',
+      'index.html',
+      'page',
+      'planbase.json',
+    ]);
     const { output } = await alone('quote', '--from', 'site', '--json', ...household);
     expect(JSON.parse(output)).toMatchObject({ total: 2, subsidy: { benchmark: 450 } });
     expect(existsSync(empty)).toBe(false);
