@@ -3,9 +3,12 @@ import type { Names } from '../../names.ts';
 import type { Announcement } from '../generated/messages.ts';
 import { AdminChannel } from './admin-channel.ts';
 import { toMessageContent } from './announcements.ts';
+import { reportClosedConnections } from './closed-connection.ts';
 import { sessionConfig } from './rascal-config.ts';
 import { type Lane, routingKeys } from './topology.ts';
 import { type ReconcilerDeps, TopologyReconciler } from './topology-reconciler.ts';
+
+reportClosedConnections();
 
 /** A broker that is frozen or has an alarm does not respond to a close. */
 const closeTimeoutMs = 2_000;
