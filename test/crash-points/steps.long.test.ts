@@ -48,6 +48,8 @@ const settings = {
   SWEEP_AFTER_MS: '1000',
   // The broker soon requeues the messages of a frozen process.
   BROKER_HEARTBEAT_S: '1',
+  // The plans that a killed process has claimed are written one by one, which takes a second each on a busy machine.
+  BATCH_PLANS: '20',
 };
 
 console.log(`Seed ${seed}: ${flows.reduce((sum, [, steps]) => sum + steps.length, 0)} cases.`);

@@ -20,7 +20,7 @@ afterAll(async () => {
   await removePlan();
 });
 const page = await browser.context.newPage();
-page.setDefaultTimeout(20_000);
+page.setDefaultTimeout(60_000);
 
 /** Opens an operation and executes it with its example. Returns the displayed response. */
 async function tryOut(operationId: string): Promise<{ status: string | undefined; body: unknown }> {

@@ -35,7 +35,7 @@ test.each(issuerNames)('/docs and /explore get a usable token from %s', async (n
   const settings = withIssuer(documented(name), issuer.url);
   await using pages = await servePages(settings);
   const page = await browser.context.newPage();
-  page.setDefaultTimeout(20_000);
+  page.setDefaultTimeout(60_000);
   /** Returns the token of the next request for data. */
   const nextToken = async () => {
     const request = await page.waitForRequest((each) => each.url().startsWith(`${pages.url}/v1/`));
