@@ -69,7 +69,7 @@ export function findLimits(limits: Limits, householdSize: number, name: Limit) {
 }
 
 /** Returns the amount for the household as a whole, in dollars; undefined if the plan states none. */
-export function findHouseholdLimit({ limits }: PlanCard, size: number, name: keyof typeof familyNames) {
+export function findHouseholdLimit({ limits }: PlanCard, size: number, name: Limit) {
   const { perPerson, family } = findLimits(limits, size, name);
   return size === 1 ? perPerson : family;
 }
@@ -94,7 +94,7 @@ export class CareLedger {
 
   constructor(plan: Pick<PlanCard, 'limits' | 'benefits'>, householdSize: number) {
     const { limits } = plan;
-    const open = (name: keyof typeof familyNames) => {
+    const open = (name: Limit) => {
       const { perPerson, family } = findLimits(limits, householdSize, name);
       return new Balance(perPerson, family);
     };
