@@ -1,6 +1,6 @@
 /** A broker's December: `./dev renewals` with a whole book. */
 import { join } from 'node:path';
-import { table } from '../local/print.ts';
+import { table } from '../src/terminal/print.ts';
 import type { Bench } from './bench.ts';
 import { copyToNextYear, writeFederalFiles } from './federal-files.ts';
 import { federal, listTexasPlans, type StandardPlan } from './federal-market.ts';

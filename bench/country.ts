@@ -1,9 +1,9 @@
 /** What a new user does: `./dev up`, then `./dev import` with the whole country's files. */
 import type { Redis } from 'ioredis';
 import { type Api, call, read } from '../local/api.ts';
-import { table } from '../local/print.ts';
 import { defaultTokenRequest } from '../local/token.ts';
 import { delay } from '../src/lib/delay.ts';
+import { table } from '../src/terminal/print.ts';
 import { largePlan, unique } from '../test/support/plans.ts';
 import type { Bench, Place } from './bench.ts';
 import { writeFederalFiles } from './federal-files.ts';

@@ -1,6 +1,6 @@
 import type { Redis } from 'ioredis';
 import { call } from '../local/api.ts';
-import { table } from '../local/print.ts';
+import { table } from '../src/terminal/print.ts';
 import type { Bench, Place } from './bench.ts';
 import { cpuUsOfTrees, machineCpuUs } from './harness/cpu.ts';
 import { type Load, startLoad } from './harness/processes.ts';

@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import type { BrowserContext } from 'playwright-core';
 import { call } from '../local/api.ts';
-import { table } from '../local/print.ts';
 import type { Quote } from '../src/plan/types.ts';
+import { table } from '../src/terminal/print.ts';
 import type { Bench, Place } from './bench.ts';
 import { copyToNextYear, writeFederalFiles } from './federal-files.ts';
 import { listHoustonPlans } from './federal-market.ts';

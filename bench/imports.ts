@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Redis } from 'ioredis';
-import { table } from '../local/print.ts';
+import { table } from '../src/terminal/print.ts';
 import type { LonePlace, Place } from './bench.ts';
 import { ownRoot } from './harness/processes.ts';
 import { untilProjected } from './plans.ts';

@@ -11,14 +11,18 @@ const main = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"'
 const styles = { dollars: 1, percent: 2 };
 
 /** A row: a medical plan in a county. */
-interface Offer {
+interface LandscapeRow {
   readonly plan: StandardPlan;
   readonly county: string;
   readonly area: number;
 }
 
 /** An undefined value is a blank cell. */
-type Column = readonly [title: string, value: (offer: Offer) => string | number | undefined, style?: number];
+type Column = readonly [
+  title: string,
+  value: (offer: LandscapeRow) => string | number | undefined,
+  style?: number,
+];
 
 const repeat = (count: number, make: (at: number) => Column) =>
   Array.from({ length: count }, (_, at) => make(at));
@@ -125,7 +129,7 @@ function toLandscapeParts(plans: readonly StandardPlan[]): Record<string, Iterab
 }
 
 /** The market has more offers than the real file has rows, so this has Texas and the first other counties, each whole. */
-function listOffers(plans: readonly StandardPlan[]): Offer[] {
+function listOffers(plans: readonly StandardPlan[]): LandscapeRow[] {
   const offers = plans
     .filter(({ isDental }) => !isDental)
     .flatMap((plan) =>
@@ -134,7 +138,7 @@ function listOffers(plans: readonly StandardPlan[]): Offer[] {
       ),
     )
     .sort((a, b) => Number(a.county) - Number(b.county));
-  const isTexan = ({ plan }: Offer) => plan.insurer.state.code === 'TX';
+  const isTexan = ({ plan }: LandscapeRow) => plan.insurer.state.code === 'TX';
   const firstLeftOut = offers.filter((offer) => !isTexan(offer))[rowCount - offers.filter(isTexan).length];
   return offers.filter((offer) => isTexan(offer) || offer.county < (firstLeftOut?.county ?? 'none'));
 }
@@ -142,7 +146,7 @@ function listOffers(plans: readonly StandardPlan[]): Offer[] {
 const toLetters = (column: number): string =>
   (column < 26 ? '' : toLetters(Math.floor(column / 26) - 1)) + String.fromCharCode(65 + (column % 26));
 
-function* writeSheet(offers: readonly Offer[], strings: Map<string, number>): Generator<string> {
+function* writeSheet(offers: readonly LandscapeRow[], strings: Map<string, number>): Generator<string> {
   const writeRow = (row: number, values: readonly ReturnType<Column[1]>[]) => {
     const cells = values.map((value, at) => {
       if (value === undefined) return '';

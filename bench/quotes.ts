@@ -1,8 +1,8 @@
 import { type Api, call } from '../local/api.ts';
-import { table } from '../local/print.ts';
 import { assignCodes } from '../src/plan/care/service-codes.ts';
 import { toObjectId } from '../src/plan/id.ts';
 import type { Quote } from '../src/plan/types.ts';
+import { table } from '../src/terminal/print.ts';
 import { residentMiB } from '../test/support/memory.ts';
 import type { Bench, Place } from './bench.ts';
 import { measureCensus } from './census.ts';

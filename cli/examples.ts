@@ -1,18 +1,19 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { call, mapEach, type Request } from '../local/api.ts';
-import { CliError, throwUnreachable } from '../local/cli-error.ts';
 import { sendCommand } from '../local/engines/redis.ts';
 import type { Instance } from '../local/instance.ts';
-import type { Print } from '../local/print.ts';
 import { readClaim } from '../local/token.ts';
 import { readLines } from '../src/json/lines.ts';
+import { ExplainedError } from '../src/lib/explained-error.ts';
 import type { Names } from '../src/names.ts';
 import type { MarketDeclaration, Plan } from '../src/plan/types.ts';
 import { openFiles } from '../src/plan-files/layouts.ts';
 import { toPlanPath } from '../src/plan-files/revisions.ts';
 import { mergeStated } from '../src/plan-files/stated-plan.ts';
 import { describe } from '../src/sheets/unreadable.ts';
+import type { Print } from '../src/terminal/print.ts';
+import { throwUnreachable } from '../src/terminal/unreachable.ts';
 import plan from '../test/fixtures/plan.json' with { type: 'json' };
 import { toListsPath, toNamesPath } from './drugs/api-target.ts';
 import { Insurers } from './drugs/insurers.ts';
@@ -40,13 +41,13 @@ export const exampleQuote = { zipCode: '77004', income: 30_000, people: [{ age: 
 async function readTablePlans({ instance, token }: Pick<Target, 'instance' | 'token'>): Promise<Plan[]> {
   const files = ['plans.csv', 'premiums.csv'].map((name) => Bun.file(join(instance.root, 'examples', name)));
   const opened = await openFiles(files);
-  if (opened === undefined) throw new CliError('examples/plans.csv is not a table.');
+  if (opened === undefined) throw new ExplainedError('examples/plans.csv is not a table.');
   const plans: Plan[] = [];
   for await (const item of opened.read({ org: readClaim(token, 'org') })) {
-    if (item.kind === 'cell') throw new CliError(describe(item.cell));
+    if (item.kind === 'cell') throw new ExplainedError(describe(item.cell));
     if (item.kind !== 'plan') continue;
     const { plan: converted, cells } = mergeStated(item.plan);
-    if (cells[0] !== undefined) throw new CliError(describe(cells[0]));
+    if (cells[0] !== undefined) throw new ExplainedError(describe(cells[0]));
     if (converted !== undefined) plans.push(converted);
   }
   return plans;
@@ -71,13 +72,13 @@ export async function hasOwnPlans(
   return Array.isArray(found) && found.some((id) => !examples.has(id));
 }
 
-/** Writes the sample plan under its usual IDs, unless it exists. Throws a CliError if the API fails. */
+/** Writes the sample plan under its usual IDs, unless it exists. Throws a ExplainedError if the API fails. */
 export async function writeSample(target: Target): Promise<void> {
   const { status } = await send(target, 'POST', '/v1/plans', [409], { body: plan });
   target.print(`plan ${plan.objectId} ${status === 201 ? 'was written' : 'was already there'}`);
 }
 
-/** Writes the plans of examples/plans.csv that do not exist yet. Throws a CliError if the API fails. */
+/** Writes the plans of examples/plans.csv that do not exist yet. Throws a ExplainedError if the API fails. */
 export async function writeExamples(target: Target, signal: AbortSignal): Promise<void> {
   await writeNew('examples/plans.csv', await readTablePlans(target), target, signal);
 }
@@ -173,7 +174,7 @@ async function readDeclaration(target: Target, year: number): Promise<MarketDecl
   return status === 404 ? {} : JSON.parse(text);
 }
 
-/** @param tolerated error statuses that the caller handles; all others throw a CliError */
+/** @param tolerated error statuses that the caller handles; all others throw a ExplainedError */
 async function send(
   { apiUrl, token }: Target,
   method: string,
@@ -185,7 +186,7 @@ async function send(
     throwUnreachable('The API', cause),
   );
   if (answer.status < 300 || tolerated.includes(answer.status)) return answer;
-  throw new CliError(`${method} ${path} returned ${answer.status}: ${answer.text}`);
+  throw new ExplainedError(`${method} ${path} returned ${answer.status}: ${answer.text}`);
 }
 
 async function writeNew(
@@ -206,7 +207,7 @@ async function writeNew(
     say: print,
   });
   const refused = answers.find(({ status }) => status === 400 || status === 422);
-  if (refused !== undefined) throw new CliError(`${source}: ${JSON.stringify(refused.problem)}`);
+  if (refused !== undefined) throw new ExplainedError(`${source}: ${JSON.stringify(refused.problem)}`);
   const created = answers.filter(({ outcome }) => outcome === 'created').length;
   const known = answers.length - created;
   const revisions = answers.map(({ etag = '""' }) => Number(etag.slice(1, -1)));

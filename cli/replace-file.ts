@@ -1,5 +1,5 @@
 import { rename } from 'node:fs/promises';
-import { CliError } from '../local/cli-error.ts';
+import { ExplainedError } from '../src/lib/explained-error.ts';
 
 const refusals: readonly unknown[] = ['EPERM', 'EACCES', 'EBUSY'];
 const attempts = 30;
@@ -16,7 +16,7 @@ export async function replaceFile(from: string, to: string): Promise<void> {
       const isRefused = cause instanceof Error && 'code' in cause && refusals.includes(cause.code);
       if (process.platform !== 'win32' || !isRefused) throw cause;
       if (attempt === attempts)
-        throw new CliError(`Cannot replace ${to}. Close it if it is open, and try again.`, { cause });
+        throw new ExplainedError(`Cannot replace ${to}. Close it if it is open, and try again.`, { cause });
       await Bun.sleep(100);
     }
   }

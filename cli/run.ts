@@ -1,11 +1,11 @@
-import { CliError } from '../local/cli-error.ts';
-import { Interrupted } from '../local/interrupt.ts';
-import { isCheckout, isProduction, program } from '../local/program.ts';
 import { bypassProxy } from '../local/proxy.ts';
 import { type Commands, exitCodes } from '../src/commands/command.ts';
 import { runProgram } from '../src/commands/program.ts';
+import { ExplainedError } from '../src/lib/explained-error.ts';
 import { hidePasswords } from '../src/lib/hide-passwords.ts';
 import { toPrintable } from '../src/lib/printable.ts';
+import { Interrupted } from '../src/terminal/interrupt.ts';
+import { isCheckout, isProduction, program } from '../src/terminal/program.ts';
 
 /** Runs the command that the arguments of this process name, and exits. */
 export async function runCli(commands: Commands): Promise<never> {
@@ -40,6 +40,6 @@ starting them. PLANBASE_PORT_BASE shifts all ports.`;
 
 /** Formats an error, without a stack if the user can fix it. */
 function formatError(error: unknown): string {
-  if (error instanceof CliError || error instanceof Interrupted) return error.message;
+  if (error instanceof ExplainedError || error instanceof Interrupted) return error.message;
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }

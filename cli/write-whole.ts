@@ -1,6 +1,6 @@
 import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { CliError } from '../local/cli-error.ts';
+import { ExplainedError } from '../src/lib/explained-error.ts';
 import { replaceFile } from './replace-file.ts';
 
 /**
@@ -28,7 +28,7 @@ export async function writeWhole(
     signal.throwIfAborted();
     // The system refuses it.
     if (error instanceof Error && 'syscall' in error)
-      throw new CliError(`Cannot write ${file}: ${error.message}`, { cause: error });
+      throw new ExplainedError(`Cannot write ${file}: ${error.message}`, { cause: error });
     throw error;
   } finally {
     if (folder !== undefined) await rm(folder, { recursive: true });

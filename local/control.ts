@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { createConnection } from 'node:net';
 import { dirname } from 'node:path';
-import { CliError } from './cli-error.ts';
+import { ExplainedError } from '../src/lib/explained-error.ts';
+import { hasServers, program } from '../src/terminal/program.ts';
 import { makeFolder, openInstance } from './instance.ts';
 import type { PartEvent } from './part.ts';
-import { hasServers, program } from './program.ts';
 import {
   type Controlled,
   type InstanceStatus,
@@ -32,7 +32,7 @@ export interface Control extends Controlled {
 }
 
 /**
- * Connects to the supervisor of an instance. Throws a CliError if the instance is not running.
+ * Connects to the supervisor of an instance. Throws a ExplainedError if the instance is not running.
  *
  *     const local = await connect('test');
  *     await local.kill('search-consumer-1', 'SIGKILL');
@@ -41,7 +41,7 @@ export interface Control extends Controlled {
 export async function connect(instanceName: string): Promise<Control> {
   const control = await tryConnect(instanceName);
   if (control === undefined)
-    throw new CliError(`The instance ${instanceName} is not running. Start it with ${program} up.`);
+    throw new ExplainedError(`The instance ${instanceName} is not running. Start it with ${program} up.`);
   return control;
 }
 
@@ -60,7 +60,7 @@ export async function tryConnect(instanceName: string): Promise<Control | undefi
   let onEvent = (_event: PartEvent) => {};
   let lastId = 0;
 
-  const hasExited = () => new CliError(`The supervisor has exited. Run ${program} down to clean up.`);
+  const hasExited = () => new ExplainedError(`The supervisor has exited. Run ${program} down to clean up.`);
   const send = async (op: Request['op'], more: Partial<Request> = {}) => {
     if (socket.destroyed) throw hasExited();
     const id = ++lastId;
@@ -80,7 +80,7 @@ export async function tryConnect(instanceName: string): Promise<Control | undefi
     const response = pending.get(message.id);
     pending.delete(message.id);
     if (message.ok) response?.resolve(message.status);
-    else response?.reject(new CliError(message.error));
+    else response?.reject(new ExplainedError(message.error));
   };
   socket.setEncoding('utf8');
   socket.on('data', messageReader(receive));

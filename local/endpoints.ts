@@ -1,8 +1,8 @@
 import { sentinels } from '../src/config/fields.ts';
 import { settings } from '../src/config/settings.ts';
 import type { RedisAddress } from '../src/store/connection.ts';
+import { isProduction } from '../src/terminal/program.ts';
 import type { Environment, Instance } from './instance.ts';
-import { isProduction } from './program.ts';
 import { rabbitmqPassword } from './secrets.ts';
 
 /** Services that an instance either starts itself or uses as external ones. */

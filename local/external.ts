@@ -1,10 +1,10 @@
 import { toReason } from '../src/lib/error-reason.ts';
+import { ExplainedError } from '../src/lib/explained-error.ts';
 import { hidePasswords } from '../src/lib/hide-passwords.ts';
-import { CliError } from './cli-error.ts';
+import { isProduction, program } from '../src/terminal/program.ts';
 import { type Endpoints, type Service, variables } from './endpoints.ts';
 import { redisAnswers } from './engines/redis.ts';
 import { answersOk } from './part.ts';
-import { isProduction, program } from './program.ts';
 
 const timeoutMs = 3_000;
 
@@ -41,7 +41,7 @@ export function findFaults(endpoints: Endpoints, service: Service): Promise<(str
   );
 }
 
-/** Throws a CliError that names those of the external services of which no address works. */
+/** Throws a ExplainedError that names those of the external services of which no address works. */
 export async function requireExternal(
   endpoints: Endpoints,
   services: Iterable<Service> = endpoints.external,
@@ -52,7 +52,7 @@ export async function requireExternal(
   const other = isProduction
     ? 'correct its variable'
     : `unset its variable so that ${program} up starts its own`;
-  throw new CliError(`${faults.join('\n')}\nStart the missing service, or ${other}.`);
+  throw new ExplainedError(`${faults.join('\n')}\nStart the missing service, or ${other}.`);
 }
 
 /** Whether a broker accepts the user of this address. */

@@ -1,5 +1,7 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
-import { CliError } from './cli-error.ts';
+import { ExplainedError } from '../src/lib/explained-error.ts';
+import { withLock } from '../src/terminal/lock.ts';
+import { type Print, timed } from '../src/terminal/print.ts';
 import type { Service } from './endpoints.ts';
 import { archiveClasses, hasClassArchive } from './engines/class-archive.ts';
 import {
@@ -11,8 +13,6 @@ import {
 import { findJava } from './engines/java.ts';
 import { rabbitmqScript } from './engines/rabbitmq.ts';
 import type { Instance } from './instance.ts';
-import { withLock } from './lock.ts';
-import { type Print, timed } from './print.ts';
 import { runCommand } from './run-command.ts';
 
 interface Requirement {
@@ -78,16 +78,18 @@ export async function installPrograms(programs: readonly string[], print: Print)
   );
 }
 
-/** Installs Debian packages. Without root or apt-get, throws a CliError that says what to install. */
+/** Installs Debian packages. Without root or apt-get, throws a ExplainedError that says what to install. */
 export async function installPackages(packages: readonly string[], print: Print): Promise<void> {
   if (packages.length === 0) return;
   const missing = `Missing: ${packages.join(', ')}.`;
   if (Bun.which('apt-get') === null) {
-    throw new CliError(`${missing} This machine has no apt-get; install them with its own package manager.`);
+    throw new ExplainedError(
+      `${missing} This machine has no apt-get; install them with its own package manager.`,
+    );
   }
   if (process.getuid?.() !== 0) {
     const command = `apt-get update && apt-get install --yes --no-install-recommends ${packages.join(' ')}`;
-    throw new CliError(`${missing} Install them, then try again:\n\n  sudo sh -c '${command}'`);
+    throw new ExplainedError(`${missing} Install them, then try again:\n\n  sudo sh -c '${command}'`);
   }
   // apt-get does not wait for another one.
   await timed(print, `Installing ${packages.join(', ')} from Debian`, () =>

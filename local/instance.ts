@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto';
 import { chmodSync, existsSync, lstatSync, mkdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
-import { CliError } from './cli-error.ts';
+import { ExplainedError } from '../src/lib/explained-error.ts';
+import { hasServers, isCheckout, isProduction, root } from '../src/terminal/program.ts';
 import { choosePorts, type InstanceName, isInstanceName, type Ports } from './ports.ts';
-import { hasServers, isCheckout, isProduction, root } from './program.ts';
 import { readPortBase } from './supervisor/state.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -45,9 +45,9 @@ export const replicasVariable = 'PLANBASE_REPLICAS';
 /** Size of sun_path without its terminating zero (unix(7)). */
 const maxSocketPathBytes = 107;
 
-/** Returns the instance with this name. Throws a CliError if there is no such instance. */
+/** Returns the instance with this name. Throws a ExplainedError if there is no such instance. */
 export function openInstance(name: string, env: Environment): Instance {
-  if (!isInstanceName(name)) throw new CliError(`Unknown instance: ${name}. Use dev or test.`);
+  if (!isInstanceName(name)) throw new ExplainedError(`Unknown instance: ${name}. Use dev or test.`);
   const top = isCheckout ? join(root, '.planbase') : join(userDataFolder(env), 'planbase');
   const engineTop = isAccessible(dirname(top)) ? top : rootFolder(top);
   const folder = join(top, name);
@@ -98,7 +98,7 @@ export function makeFolder(path: string): void {
   const stat = lstatSync(path);
   // In /tmp, another user may have created the folder first. Windows has no user IDs.
   if (!stat.isDirectory() || stat.uid !== (process.getuid?.() ?? stat.uid)) {
-    throw new CliError(
+    throw new ExplainedError(
       `${path} belongs to another user. Run this command as that user, or remove the folder.`,
     );
   }

@@ -1,4 +1,4 @@
-import { CliError } from './cli-error.ts';
+import { ExplainedError } from '../src/lib/explained-error.ts';
 
 /**
  * The ports of an instance, as offsets from its base. The bases avoid the engines' default ports and the kernel's
@@ -50,14 +50,14 @@ export function isInstanceName(name: string): name is InstanceName {
 }
 
 /**
- * Throws a CliError if the base is invalid.
+ * Throws a ExplainedError if the base is invalid.
  *
  * @param given PLANBASE_PORT_BASE
  */
 export function choosePorts(instance: InstanceName, given: string | undefined): Ports {
   const base = Number(given ?? defaultBase);
   if (!Number.isInteger(base) || base < 1_024 || base > 65_300) {
-    throw new CliError('PLANBASE_PORT_BASE must be a whole number from 1024 to 65300.');
+    throw new ExplainedError('PLANBASE_PORT_BASE must be a whole number from 1024 to 65300.');
   }
   const entries = Object.entries(offsets).map(([name, offset]) => [
     name,

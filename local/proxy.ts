@@ -1,6 +1,6 @@
+import { isProduction } from '../src/terminal/program.ts';
 import { toEndpoints } from './endpoints.ts';
 import { chooseInstance, openInstance } from './instance.ts';
-import { isProduction } from './program.ts';
 
 /**
  * Adds Planbase's addresses on this machine to `no_proxy`. Bun sends even requests for 127.0.0.1 to the proxy in the

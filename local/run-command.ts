@@ -1,4 +1,4 @@
-import { CliError } from './cli-error.ts';
+import { ExplainedError } from '../src/lib/explained-error.ts';
 import type { Environment } from './instance.ts';
 
 export interface CommandOptions {
@@ -13,7 +13,7 @@ export interface CommandOptions {
   readonly failure?: string;
 }
 
-/** Runs a command and returns its output. Throws a CliError with the end of the output if it fails. */
+/** Runs a command and returns its output. Throws a ExplainedError with the end of the output if it fails. */
 export async function runCommand(command: readonly string[], options: CommandOptions): Promise<string> {
   const { cwd, env, signal, timeoutMs = 1_200_000, detached = false, failure } = options;
   const child = Bun.spawn([...command], {
@@ -28,5 +28,5 @@ export async function runCommand(command: readonly string[], options: CommandOpt
   signal?.throwIfAborted();
   if (child.exitCode === 0) return output;
   const heading = failure ?? `${command.join(' ')} failed. Check the network connection.`;
-  throw new CliError(`${heading}\n${output.slice(-2_000)}${errors.slice(-2_000)}`.trim());
+  throw new ExplainedError(`${heading}\n${output.slice(-2_000)}${errors.slice(-2_000)}`.trim());
 }

@@ -1,20 +1,20 @@
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { toReason } from '../src/lib/error-reason.ts';
-import { CliError } from './cli-error.ts';
+import { ExplainedError } from '../src/lib/explained-error.ts';
+import { unlessAborted } from '../src/terminal/interrupt.ts';
+import { withLock } from '../src/terminal/lock.ts';
+import type { Print } from '../src/terminal/print.ts';
+import { program } from '../src/terminal/program.ts';
 import { type Control, tryConnect } from './control.ts';
 import { toEndpoints } from './endpoints.ts';
 import { type EngineKind, provideEngines } from './engines/engine-kind.ts';
 import { noticeMove } from './engines/place.ts';
 import { requireExternal } from './external.ts';
 import { type Environment, type Instance, makeFolder, replicasFile, replicasVariable } from './instance.ts';
-import { unlessAborted } from './interrupt.ts';
-import { withLock } from './lock.ts';
 import type { Part, PartEvent } from './part.ts';
 import { makeParts } from './parts.ts';
-import type { Print } from './print.ts';
 import { describePortOwner } from './proc/port-owner.ts';
-import { program } from './program.ts';
 import { purgeData, stopLeftovers } from './stop.ts';
 import { openLog } from './supervisor/log-file.ts';
 
@@ -43,7 +43,7 @@ export interface Started {
 }
 
 /** Thrown if another command uses or starts the instance, so that this one must not stop it. */
-export class InstanceInUseError extends CliError {
+export class InstanceInUseError extends ExplainedError {
   constructor({ name }: Instance) {
     super(
       `The ${name} instance is in use by another ${program} command. If it is not, run: PLANBASE_INSTANCE=${name} ${program} down`,
@@ -53,7 +53,7 @@ export class InstanceInUseError extends CliError {
 
 /**
  * Installs missing engines, starts an instance and resolves when all its parts are ready. On failure, stops all started
- * parts and throws a CliError. Throws an `InstanceInUseError` if it was aborted while another command was starting the
+ * parts and throws a ExplainedError. Throws an `InstanceInUseError` if it was aborted while another command was starting the
  * instance, and with `purge` also if the instance is running.
  */
 export async function startInstance(options: StartOptions): Promise<Started> {
@@ -102,7 +102,7 @@ function requireFreePorts(instance: Instance, parts: readonly Part[]): void {
     }),
   );
   if (taken.length === 0) return;
-  throw new CliError(
+  throw new ExplainedError(
     `${taken.join('\n')}\nStop it, or choose other ports: PLANBASE_PORT_BASE=27480 ${program} …`,
   );
 }
@@ -140,7 +140,7 @@ async function launchSupervisor(
     await Promise.race([Bun.sleep(50), supervisor.exited]);
   }
   supervisor.kill();
-  throw new CliError(`The supervisor did not start. See ${join(instance.logFolder, 'supervisor.log')}`);
+  throw new ExplainedError(`The supervisor did not start. See ${join(instance.logFolder, 'supervisor.log')}`);
 }
 
 async function waitUntilReady(control: Control, { print, signal, onEvent }: StartOptions): Promise<void> {
@@ -152,6 +152,6 @@ async function waitUntilReady(control: Control, { print, signal, onEvent }: Star
     await unlessAborted(signal, Promise.all(parts.map((part) => control.ready(part.name))));
   } catch (error) {
     await control.down();
-    throw signal?.aborted ? error : new CliError(toReason(error));
+    throw signal?.aborted ? error : new ExplainedError(toReason(error));
   }
 }

@@ -1,10 +1,10 @@
 import { existsSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
+import type { Print } from '../src/terminal/print.ts';
 import { tryConnect } from './control.ts';
 import { removeContainersOf } from './engines/containers.ts';
 import { readEngineKind } from './engines/engine-kind.ts';
 import type { Instance } from './instance.ts';
-import type { Print } from './print.ts';
 import { isAlive } from './proc/identity.ts';
 import { stopSession } from './proc/stop-session.ts';
 import { type RunState, readState } from './supervisor/state.ts';

@@ -3,12 +3,13 @@ import { readAccess } from '../src/auth/claims.ts';
 import { parameters } from '../src/config/fields.ts';
 import { withFiles } from '../src/config/files.ts';
 import { issuers } from '../src/config/issuers.ts';
-import { CliError, throwUnreachable } from './cli-error.ts';
+import { ExplainedError } from '../src/lib/explained-error.ts';
+import { isProduction } from '../src/terminal/program.ts';
+import { throwUnreachable } from '../src/terminal/unreachable.ts';
 import { toEndpoints } from './endpoints.ts';
 import { requireExternal } from './external.ts';
 import type { Environment, Instance } from './instance.ts';
 import { defaultAccount, developmentClient } from './issuer/account.ts';
-import { isProduction } from './program.ts';
 import { clientSecret } from './secrets.ts';
 
 export interface TokenRequest {
@@ -24,7 +25,7 @@ const timeoutMs = 10_000;
 
 /**
  * Fetches an access token with client credentials (RFC 6749 §4.4). An external issuer gets those of AUTH_CLIENT_ID and
- * AUTH_CLIENT_SECRET, with AUTH_REQUEST_PARAMETERS, and decides the subject and organisation itself. Throws a CliError
+ * AUTH_CLIENT_SECRET, with AUTH_REQUEST_PARAMETERS, and decides the subject and organisation itself. Throws a ExplainedError
  * if the issuer returns no token.
  */
 export async function fetchToken(
@@ -42,13 +43,14 @@ export async function fetchToken(
   const metadata = `${authIssuer.replace(/\/$/, '')}/.well-known/openid-configuration`;
   const { token_endpoint: endpoint } = await callIssuer(authIssuer, metadata);
   if (endpoint === undefined)
-    throw new CliError(`The identity provider ${authIssuer} has no token endpoint.`);
+    throw new ExplainedError(`The identity provider ${authIssuer} has no token endpoint.`);
   // RFC 6749 §2.3.1: both are form-encoded before they become Basic credentials.
   const credentials = [client.id, client.secret].map(encodeURIComponent).join(':');
   const body = new URLSearchParams({ grant_type: 'client_credentials', ...request });
   if (isExternal) {
     const added = parameters.parse(env['AUTH_REQUEST_PARAMETERS'] ?? '');
-    if (added === undefined) throw new CliError(`AUTH_REQUEST_PARAMETERS must be ${parameters.allowed}.`);
+    if (added === undefined)
+      throw new ExplainedError(`AUTH_REQUEST_PARAMETERS must be ${parameters.allowed}.`);
     for (const [name, value] of added) {
       // The caller may ask for other scopes than usual.
       if (name !== 'scope' || request.scope === defaultTokenRequest.scope) body.set(name, value);
@@ -61,7 +63,7 @@ export async function fetchToken(
   });
   if (answer.access_token !== undefined) return answer.access_token;
   const reason = answer.error_description ?? answer.error ?? answer.status;
-  throw new CliError(`The identity provider ${authIssuer} did not issue a token: ${reason}.`);
+  throw new ExplainedError(`The identity provider ${authIssuer} did not issue a token: ${reason}.`);
 }
 
 /** What an issuer answers: OpenID Connect Discovery 1.0 §3, RFC 6749 §5.1 and §5.2. */
@@ -82,12 +84,12 @@ async function callIssuer(issuer: string, url: string, init: RequestInit = {}) {
 function clientFromEnvironment(issuer: string, variables: Environment) {
   const mistakes: string[] = [];
   const env = withFiles(variables, new Set(['AUTH_CLIENT_ID', 'AUTH_CLIENT_SECRET']), mistakes);
-  if (mistakes.length > 0) throw new CliError(`${mistakes.join('. ')}.`);
+  if (mistakes.length > 0) throw new ExplainedError(`${mistakes.join('. ')}.`);
   const id = env['AUTH_CLIENT_ID'];
   const secret = env['AUTH_CLIENT_SECRET'];
   if (!id || !secret) {
     const other = isProduction ? 'pass a token with --token' : 'unset AUTH_ISSUER';
-    throw new CliError(
+    throw new ExplainedError(
       `Getting a token from ${issuer} requires a client. Set AUTH_CLIENT_ID and AUTH_CLIENT_SECRET, or ${other}.`,
     );
   }
@@ -95,17 +97,17 @@ function clientFromEnvironment(issuer: string, variables: Environment) {
 }
 
 /**
- * Throws a CliError if a token is bound to another organisation, by the settings for its issuer. Only the API can judge a
+ * Throws a ExplainedError if a token is bound to another organisation, by the settings for its issuer. Only the API can judge a
  * token that does not show one.
  */
 export function requireOrg(token: string, org: string, env: Environment): void {
   if (env['AUTH_ORGS'] === 'off') return;
   const access = tryReadAccess(token, env);
   if (access?.org === undefined || access.org === org || access.scopes.has('plans:admin')) return;
-  throw new CliError(`The token is for the organization ${access.org}, not for ${org}.`);
+  throw new ExplainedError(`The token is for the organization ${access.org}, not for ${org}.`);
 }
 
-/** Returns a token's organization, by the settings for its issuer. Throws a CliError if the token does not show it. */
+/** Returns a token's organization, by the settings for its issuer. Throws a ExplainedError if the token does not show it. */
 export function readOrg(token: string, env: Environment): string {
   return tryReadAccess(token, env)?.org ?? readClaim(token, 'org');
 }
@@ -140,5 +142,5 @@ export function readClaim(token: string, name: keyof typeof options): string {
   } catch {
     // Not every token can be read.
   }
-  throw new CliError(`The token does not reveal its "${name}" claim. Use ${options[name]} instead.`);
+  throw new ExplainedError(`The token does not reveal its "${name}" claim. Use ${options[name]} instead.`);
 }

@@ -1,7 +1,7 @@
+import type { Print } from '../src/terminal/print.ts';
 import { followLogs } from './follow.ts';
 import type { Instance } from './instance.ts';
 import { roleNames } from './parts.ts';
-import type { Print } from './print.ts';
 
 /** A line of a log, with members of these messages. */
 interface LogLine {

@@ -1,5 +1,5 @@
-import { CliError } from '../local/cli-error.ts';
 import { toReason } from '../src/lib/error-reason.ts';
+import { ExplainedError } from '../src/lib/explained-error.ts';
 import { hidePasswords } from '../src/lib/hide-passwords.ts';
 import { Names } from '../src/names.ts';
 
@@ -7,12 +7,12 @@ const timeoutMs = 60_000;
 
 /**
  * Runs `work`, which fills an Elasticsearch that we did not start, and removes what Planbase and its tests left there.
- * Throws a CliError unless the cluster is empty at first: tests search and damage indices without naming them.
+ * Throws a ExplainedError unless the cluster is empty at first: tests search and damage indices without naming them.
  */
 export async function withEmptyElasticsearch(url: string, work: () => Promise<void>): Promise<void> {
   const found = await listIndices(url);
   if (found.length > 0) {
-    throw new CliError(
+    throw new ExplainedError(
       `The tests need an Elasticsearch without indices, but ${hidePasswords(url)} has ${found.length}, such as ${found[0]}.`,
     );
   }
@@ -40,6 +40,6 @@ async function send(url: string, method: 'GET' | 'DELETE', path: string): Promis
     if (!response.ok && !isGone) throw new Error(`status ${response.status}`);
     return await response.text();
   } catch (error) {
-    throw new CliError(hidePasswords(`${method} ${url}${path} failed: ${toReason(error)}`));
+    throw new ExplainedError(hidePasswords(`${method} ${url}${path} failed: ${toReason(error)}`));
   }
 }

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
-import { CliError } from '../local/cli-error.ts';
 import { type Control, connect, tryConnect } from '../local/control.ts';
 import { testElasticsearchVariable } from '../local/endpoints.ts';
-import { unlessAborted } from '../local/interrupt.ts';
 import { InstanceInUseError, type StartOptions, startInstance } from '../local/start.ts';
 import { stopInstance } from '../local/stop.ts';
+import { ExplainedError } from '../src/lib/explained-error.ts';
+import { unlessAborted } from '../src/terminal/interrupt.ts';
 import { withEmptyElasticsearch } from './external-elasticsearch.ts';
 import { keepLogs } from './reports.ts';
 
@@ -47,7 +47,7 @@ async function untilFollowing(stdout: ReadableStream<Uint8Array>): Promise<void>
     output += decoder.decode(chunk, { stream: true });
     if (output.includes('Following the logs')) break;
   }
-  if (!output.includes('Following the logs')) throw new CliError(`./dev up has ended:\n${output}`);
+  if (!output.includes('Following the logs')) throw new ExplainedError(`./dev up has ended:\n${output}`);
   stdout.pipeTo(new WritableStream()).catch(() => {});
 }
 

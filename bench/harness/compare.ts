@@ -1,4 +1,4 @@
-import { table } from '../../local/print.ts';
+import { table } from '../../src/terminal/print.ts';
 import type { Place } from '../bench.ts';
 import { cpuUsOfTrees } from './cpu.ts';
 import type { RequestKind } from './load.ts';

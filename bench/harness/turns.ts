@@ -1,5 +1,5 @@
 /** Compares this checkout with another commit. */
-import { table } from '../../local/print.ts';
+import { table } from '../../src/terminal/print.ts';
 import { median } from './statistics.ts';
 
 /** Something of this checkout, and the same of the other commit. */

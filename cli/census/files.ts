@@ -1,7 +1,7 @@
 /** The spreadsheet that `census` and `renewals` read, and the workbook that they write. */
 import { existsSync, realpathSync } from 'node:fs';
-import { CliError } from '../../local/cli-error.ts';
 import { UsageError } from '../../src/commands/command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { Sheet } from '../../src/sheets/sheet.ts';
 import { writeWorkbook } from '../../src/sheets/write-workbook.ts';
 import { userPath } from '../user-path.ts';
@@ -18,7 +18,7 @@ export async function openFiles(
   const [file, out] = [Bun.file(userPath(path)), userPath(name)];
   if (isSameFile(userPath(path), out))
     throw new UsageError(`--out would overwrite the ${noun}. Name another file.`);
-  if (!(await file.exists())) throw new CliError(`There is no file ${file.name}.`);
+  if (!(await file.exists())) throw new ExplainedError(`There is no file ${file.name}.`);
   const write = async (sheets: readonly Sheet[], signal: AbortSignal) => {
     const workbook = await writeWorkbook(sheets);
     await writeWhole(out, signal, async (written) => void (await Bun.write(written, workbook)));

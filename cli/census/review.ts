@@ -1,7 +1,7 @@
 /** The review of a spreadsheet's columns in the terminal, for `census` and `renewals`. */
-import { CliError } from '../../local/cli-error.ts';
-import { table } from '../../local/print.ts';
+
 import { type Options, UsageError, type Values } from '../../src/commands/command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import { addSaved, type Correction, ignore, parseSaved } from '../../src/people-files/census/corrections.ts';
 import type { Corrections } from '../../src/people-files/census/open-census.ts';
@@ -14,6 +14,7 @@ import {
   ReviewError,
   type ReviewedColumn,
 } from '../../src/people-files/census/review.ts';
+import { table } from '../../src/terminal/print.ts';
 import { userPath } from '../user-path.ts';
 
 export const reviewOptions = {
@@ -46,13 +47,16 @@ export async function readWithReview<Read extends { review: Review; leftOut: rea
   const store = values.corrections === undefined ? undefined : Bun.file(userPath(values.corrections));
   const saved = (await store?.exists()) ? parseSaved((await store?.text()) ?? '') : [];
   if (saved === undefined)
-    throw new CliError(`${store?.name} is not a file of corrections. Name another file.`);
+    throw new ExplainedError(`${store?.name} is not a file of corrections. Name another file.`);
   const result = await read({ given, saved }).catch((cause) => {
     if (!(cause instanceof ReviewError)) throw cause;
     printLines(describeColumns(cause.review));
-    throw new CliError([cause.message, ...listRemedies(cause.review, true)].map(toPrintable).join('\n'), {
-      cause,
-    });
+    throw new ExplainedError(
+      [cause.message, ...listRemedies(cause.review, true)].map(toPrintable).join('\n'),
+      {
+        cause,
+      },
+    );
   });
   const { review, leftOut } = result;
   printLines([

@@ -1,6 +1,6 @@
-import { isProduction } from '../../local/program.ts';
 import { maintenanceCommands, serviceCommands } from '../../src/commands/all.ts';
 import type { Commands } from '../../src/commands/command.ts';
+import { isProduction } from '../../src/terminal/program.ts';
 import { onInstance } from './on-instance.ts';
 import { onLinux } from './on-linux.ts';
 

@@ -1,6 +1,5 @@
-import { CliError } from '../../local/cli-error.ts';
-import { onInterrupt } from '../../local/interrupt.ts';
 import { defineCommand, UsageError, type Values } from '../../src/commands/command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import { readCensus } from '../../src/people-files/census/read-census.ts';
 import {
@@ -16,6 +15,7 @@ import { type Terms, toGroupRequest } from '../../src/people-files/census/terms.
 import { toMoney } from '../../src/plan/care/cost-sharing.ts';
 import type { GroupQuote } from '../../src/plan/types.ts';
 import { readAmount, readDay } from '../../src/sheets/cells.ts';
+import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { openFiles } from '../census/files.ts';
 import { printLines, readWithReview, reviewOptions, shorten } from '../census/review.ts';
 import { explainRefusal, fromOption, openQuoter } from '../quote/quoter.ts';
@@ -66,7 +66,8 @@ export const census = defineCommand(
     );
     const quoter = await openQuoter(values, env, signal);
     const response = await quoter.post('/v1/group-quotes', toGroupRequest(read, terms));
-    if (!response.ok) throw new CliError(`The census was not quoted: ${await explainRefusal(response)}`);
+    if (!response.ok)
+      throw new ExplainedError(`The census was not quoted: ${await explainRefusal(response)}`);
     const report = { census: read, terms, quote: (await response.json()) as GroupQuote };
     await write(toReportSheets(report), signal);
 

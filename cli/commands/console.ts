@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import { CliError } from '../../local/cli-error.ts';
 import { toEndpoints } from '../../local/endpoints.ts';
 import { chooseInstance, makeFolder } from '../../local/instance.ts';
 import { defaultTokenRequest, fetchToken } from '../../local/token.ts';
 import { defineCommand } from '../../src/commands/command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type Chunks, readText } from '../../src/sheets/decode.ts';
 import { formatResponse } from '../console/format-response.ts';
 import { readRequests } from '../console/interactive.ts';
@@ -36,10 +36,11 @@ export const devConsole = defineCommand(
   },
   async ({ values, operands, env }) => {
     const instance = chooseInstance(env);
-    if (operands.length > 1) throw new CliError('Specify only one file.');
+    if (operands.length > 1) throw new ExplainedError('Specify only one file.');
     if (values.url !== undefined && values.direct)
-      throw new CliError('--direct cannot be combined with --url.');
-    if (values.url !== undefined && values.token === undefined) throw new CliError('--url requires --token.');
+      throw new ExplainedError('--direct cannot be combined with --url.');
+    if (values.url !== undefined && values.token === undefined)
+      throw new ExplainedError('--url requires --token.');
     const endpoints = toEndpoints(instance, env);
     const { org, direct, json } = values;
     const destination: Destination = direct
@@ -53,7 +54,7 @@ export const devConsole = defineCommand(
       makeFolder(instance.top);
       await readRequests(join(instance.top, 'console-history'), async (text) => {
         await sendAll(text, destination, json).catch((error: unknown) => {
-          if (!(error instanceof CliError)) throw error;
+          if (!(error instanceof ExplainedError)) throw error;
           console.error(error.message);
         });
       });
@@ -69,7 +70,7 @@ async function* openFile(file: string): Chunks {
   try {
     yield await Bun.file(userPath(file)).bytes();
   } catch (cause) {
-    throw new CliError(`Cannot read ${file}.`, { cause });
+    throw new ExplainedError(`Cannot read ${file}.`, { cause });
   }
 }
 

@@ -1,8 +1,8 @@
 import { chooseInstance } from '../../local/instance.ts';
-import { withLock } from '../../local/lock.ts';
-import { program } from '../../local/program.ts';
 import { stopInstance } from '../../local/stop.ts';
 import { defineCommand } from '../../src/commands/command.ts';
+import { withLock } from '../../src/terminal/lock.ts';
+import { program } from '../../src/terminal/program.ts';
 
 export const down = defineCommand(
   'down',

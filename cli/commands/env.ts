@@ -1,8 +1,8 @@
 import { tryConnect } from '../../local/control.ts';
 import { endpointVariables, toEndpoints } from '../../local/endpoints.ts';
 import { chooseInstance } from '../../local/instance.ts';
-import { program } from '../../local/program.ts';
 import { defineCommand } from '../../src/commands/command.ts';
+import { program } from '../../src/terminal/program.ts';
 
 export const env = defineCommand(
   'env',

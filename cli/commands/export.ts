@@ -1,13 +1,13 @@
 import { createReadStream, createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
-import { CliError } from '../../local/cli-error.ts';
 import { chooseInstance } from '../../local/instance.ts';
-import { onInterrupt } from '../../local/interrupt.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toState } from '../../src/plan/states.ts';
 import { type PlanAtRevision, PlanTable } from '../../src/plan-files/table/plan-table.ts';
 import type { Chunks } from '../../src/sheets/decode.ts';
+import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { readExport } from '../import/api.ts';
 import { PlanFile, parsePlan } from '../import/read-plans.ts';
 import { endLine, maxLineBytes } from '../import/sender.ts';
@@ -36,14 +36,14 @@ export const exportPlans = defineCommand(
     const instance = chooseInstance(env);
     const [, kind] = /\.(xlsx|csv|ndjson)$/.exec(values.out ?? '') ?? [];
     if (values.out === undefined || kind === undefined)
-      throw new CliError('Specify the output file: --out plans.xlsx, plans.csv, or plans.ndjson.');
+      throw new ExplainedError('Specify the output file: --out plans.xlsx, plans.csv, or plans.ndjson.');
     const state = values.state === undefined ? undefined : toState(values.state);
     if (values.state !== undefined && state === undefined)
-      throw new CliError(
+      throw new ExplainedError(
         `There is no state "${values.state}". Use a postal code or name, such as TX or Texas.`,
       );
     if (values.year !== undefined && !/^\d{4}$/.test(values.year))
-      throw new CliError(`"${values.year}" is not a year. Use four digits, such as 2026.`);
+      throw new ExplainedError(`"${values.year}" is not a year. Use four digits, such as 2026.`);
     const out = userPath(values.out);
     const premiumsFile = out.replace(/csv$/, 'premiums.csv');
     const table = kind === 'ndjson' ? undefined : new PlanTable();

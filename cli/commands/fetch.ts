@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { chooseInstance } from '../../local/instance.ts';
-import { onInterrupt } from '../../local/interrupt.ts';
 import { defaultAccount } from '../../local/issuer/account.ts';
-import { isProduction } from '../../local/program.ts';
 import { readClaim } from '../../local/token.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
+import { onInterrupt } from '../../src/terminal/interrupt.ts';
+import { isProduction } from '../../src/terminal/program.ts';
 import { ApiTarget } from '../drugs/api-target.ts';
 import type { DrugTarget } from '../drugs/import-drugs.ts';
 import { markExamples, removeExamples } from '../examples.ts';

@@ -1,7 +1,7 @@
-import { CliError } from '../../local/cli-error.ts';
 import { chooseInstance } from '../../local/instance.ts';
-import { onInterrupt } from '../../local/interrupt.ts';
 import { defineCommand } from '../../src/commands/command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { readingOptions, toPaths, toReading } from '../import/reading.ts';
 import { runImport, waitOption } from '../import/run-import.ts';
 import { userPath } from '../user-path.ts';
@@ -52,7 +52,7 @@ export const importPlans = defineCommand(
   async ({ values, operands, env }) => {
     const instance = chooseInstance(env);
     if (values.out !== undefined && values['dry-run'])
-      throw new CliError('Give --out or --dry-run, not both.');
+      throw new ExplainedError('Give --out or --dry-run, not both.');
     const paths = toPaths(operands);
     const options = {
       instance,

@@ -1,7 +1,7 @@
-import { CliError } from '../../local/cli-error.ts';
 import { openToEngines } from '../../local/instance.ts';
-import { hasServers } from '../../local/program.ts';
 import type { Commands } from '../../src/commands/command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { hasServers } from '../../src/terminal/program.ts';
 
 /** Marks commands that install, start or control servers on this machine. Their help works everywhere. */
 export function onLinux(commands: Commands): Commands {
@@ -24,7 +24,7 @@ export function onLinux(commands: Commands): Commands {
 
 export function requireLinux(command: string): void {
   if (hasServers) return;
-  throw new CliError(
+  throw new ExplainedError(
     `${command} needs Linux, because Planbase's servers run only there. ` +
       'On this system, you can publish a folder and quote from it: see docs/publish.md.',
   );

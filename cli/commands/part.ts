@@ -1,9 +1,9 @@
 import { constants } from 'node:os';
-import { CliError } from '../../local/cli-error.ts';
 import { connect } from '../../local/control.ts';
 import { chooseInstance } from '../../local/instance.ts';
-import { program } from '../../local/program.ts';
 import { type Command, type Content, defineCommand } from '../../src/commands/command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { program } from '../../src/terminal/program.ts';
 
 const part = ['<part>', `A name from ${program} status, such as relay or es02.`] as const;
 const signal = ['[signal]', 'The signal, such as TERM or SIGSTOP. Default: SIGKILL.'] as const;
@@ -36,11 +36,11 @@ function partCommand(
     const [name, given = 'KILL'] = operands;
     if (name === undefined || operands.length > content.operands.length) {
       const usage = content.operands.map(([operand]) => operand).join(' ');
-      throw new CliError(`Usage: ${program} ${operation} ${usage}. See ${program} ${operation} --help`);
+      throw new ExplainedError(`Usage: ${program} ${operation} ${usage}. See ${program} ${operation} --help`);
     }
     const signal = `SIG${given.toUpperCase().replace(/^SIG/, '')}`;
     if (!isSignal(signal))
-      throw new CliError(`There is no signal ${given}. Common ones: KILL, TERM, STOP, CONT.`);
+      throw new ExplainedError(`There is no signal ${given}. Common ones: KILL, TERM, STOP, CONT.`);
     const control = await connect(instance.name);
     await control[operation](name, signal).finally(control.close);
     return 0;

@@ -1,12 +1,12 @@
 import { once } from 'node:events';
-import { CliError } from '../../local/cli-error.ts';
 import { chooseInstance } from '../../local/instance.ts';
-import { onInterrupt } from '../../local/interrupt.ts';
 import { defaultAccount } from '../../local/issuer/account.ts';
 import { readClaim } from '../../local/token.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { checkOrg } from '../../src/routes/generated/validators.js';
+import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { readWithDrugs } from '../drugs/drug-files.ts';
 import { readingOptions, toPaths, toReading } from '../import/reading.ts';
 import { toDrugTarget } from '../publish/drug-target.ts';
@@ -109,7 +109,7 @@ export const publish = defineCommand(
     } else {
       const api = openApi(values, chooseInstance(env), env);
       const token = await api.newToken().catch((cause) => {
-        throw new CliError(
+        throw new ExplainedError(
           `${toReason(cause)} To publish without a server, name files or add --examples. To change only the page, add --page-only.`,
           {
             cause,

@@ -1,8 +1,8 @@
-import { CliError } from '../../local/cli-error.ts';
-import { onInterrupt, unlessAborted } from '../../local/interrupt.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import type { Quote, QuoteRequest } from '../../src/plan/types.ts';
+import { onInterrupt, unlessAborted } from '../../src/terminal/interrupt.ts';
 import { addDrugs, noteLeftOutDrugs } from '../quote/drugs.ts';
 import { describeQuote } from '../quote/print.ts';
 import { explainRefusal, fromOption, openQuoterOrExamples } from '../quote/quoter.ts';
@@ -66,7 +66,7 @@ export const quote = defineCommand(
         'Send the county',
         'Add --county with the code of the county',
       );
-      throw new CliError(`The household was not quoted: ${reason}`);
+      throw new ExplainedError(`The household was not quoted: ${reason}`);
     }
     const answer = (await response.json()) as Quote;
     const view = { lastCoveredDay: toDay(values, 'coverage-ends'), showsFullPrice: values['full-price'] };

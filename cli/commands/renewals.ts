@@ -1,7 +1,6 @@
-import { CliError } from '../../local/cli-error.ts';
-import { onInterrupt } from '../../local/interrupt.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { findToday } from '../../src/lib/days.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { describeClient, listGroups } from '../../src/people-files/book/groups.ts';
 import { readBook } from '../../src/people-files/book/read-book.ts';
 import { type Renewed, renewBook } from '../../src/people-files/book/renew-book.ts';
@@ -13,6 +12,7 @@ import {
   toRenewalSheets,
 } from '../../src/people-files/book/report.ts';
 import type { Quote } from '../../src/plan/types.ts';
+import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { openFiles } from '../census/files.ts';
 import { printLines, readWithReview, reviewOptions, shorten } from '../census/review.ts';
 import { explainRefusal, fromOption, openQuoter } from '../quote/quoter.ts';
@@ -56,7 +56,7 @@ export const renewals = defineCommand(
       if (response.ok) return (await response.json()) as Quote;
       const refusal = await explainRefusal(response);
       if (response.status === 422) return { refusal };
-      throw new CliError(`The clients were not quoted: ${refusal}`);
+      throw new ExplainedError(`The clients were not quoted: ${refusal}`);
     });
     const today = findToday();
     await write(toRenewalSheets(result, today), signal);

@@ -3,12 +3,12 @@ import { toEndpoints } from '../../local/endpoints.ts';
 import { findFaults } from '../../local/external.ts';
 import type { Environment, Instance } from '../../local/instance.ts';
 import { chooseInstance } from '../../local/instance.ts';
-import { table } from '../../local/print.ts';
-import { program } from '../../local/program.ts';
 import { findPrimary } from '../../local/replicas.ts';
 import { listRunning } from '../../local/stop.ts';
 import { readState } from '../../local/supervisor/state.ts';
 import { defineCommand } from '../../src/commands/command.ts';
+import { table } from '../../src/terminal/print.ts';
+import { program } from '../../src/terminal/program.ts';
 
 const notRunning = 3; // As in systemctl(1).
 

@@ -1,19 +1,20 @@
-import { CliError, throwUnreachable } from '../../local/cli-error.ts';
 import { toEndpoints } from '../../local/endpoints.ts';
 import { engineKinds } from '../../local/engines/engine-kind.ts';
 import { followLogs } from '../../local/follow.ts';
 import { chooseInstance, type Environment, type Instance, replicasVariable } from '../../local/instance.ts';
-import { onInterrupt, untilAborted } from '../../local/interrupt.ts';
 import { defaultAccount } from '../../local/issuer/account.ts';
 import type { PartEvent } from '../../local/part.ts';
-import { type Print, seconds, table } from '../../local/print.ts';
-import { program } from '../../local/program.ts';
 import { type Started, startInstance } from '../../local/start.ts';
 import { fetchToken, readOrg } from '../../local/token.ts';
 import { printUpgrades } from '../../local/upgrade-progress.ts';
 import { defineCommand } from '../../src/commands/command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { hidePasswords } from '../../src/lib/hide-passwords.ts';
 import { Names } from '../../src/names.ts';
+import { onInterrupt, untilAborted } from '../../src/terminal/interrupt.ts';
+import { type Print, seconds, table } from '../../src/terminal/print.ts';
+import { program } from '../../src/terminal/program.ts';
+import { throwUnreachable } from '../../src/terminal/unreachable.ts';
 import { exampleState, exampleYears } from '../examples/market.ts';
 import {
   exampleQuote,
@@ -57,9 +58,9 @@ export const up = defineCommand(
     const instance = chooseInstance(env);
     const wanted = values.engines ?? (instance.hasReplicas ? 'packages' : undefined);
     const engines = engineKinds.find((kind) => kind === wanted);
-    if (engines !== wanted) throw new CliError(`--engines must be ${engineKinds.join(' or ')}.`);
+    if (engines !== wanted) throw new ExplainedError(`--engines must be ${engineKinds.join(' or ')}.`);
     if (engines === 'containers' && instance.hasReplicas)
-      throw new CliError(
+      throw new ExplainedError(
         'Redis replicas require --engines packages. For containers, see docs/containers.md.',
       );
     const begin = performance.now();
@@ -78,9 +79,9 @@ export const up = defineCommand(
     if (started.already) {
       started.control.close();
       if (values.replicas && started.control.env['REDIS_SENTINELS'] === undefined)
-        throw new CliError(`Already running, without replicas. Stop it first: ${program} down`);
+        throw new ExplainedError(`Already running, without replicas. Stop it first: ${program} down`);
       if (values.public && !(await isPublic(toEndpoints(instance, env).apiUrl)))
-        throw new CliError(`Already running, without public access. Stop it first: ${program} down`);
+        throw new ExplainedError(`Already running, without public access. Stop it first: ${program} down`);
       console.log(`Already running. See ${program} status.\n\n${describeAddresses(instance, env)}`);
       return 0;
     }
@@ -114,7 +115,9 @@ async function stayUntilInterrupted(
   await Promise.race([untilAborted(signal), control.closed]);
   unfollow();
   if (!signal.aborted) {
-    throw new CliError(`The supervisor has exited. If you did not stop it, run ${program} down to clean up.`);
+    throw new ExplainedError(
+      `The supervisor has exited. If you did not stop it, run ${program} down to clean up.`,
+    );
   }
   await control.down();
   return code;
@@ -147,7 +150,7 @@ async function mainJob(
     return 0;
   } catch (error) {
     // After Ctrl-C, the engines stop, and requests fail.
-    if (signal.aborted || !(error instanceof CliError)) throw error;
+    if (signal.aborted || !(error instanceof ExplainedError)) throw error;
     console.error(`\n${hidePasswords(error.message)}`);
     return 1;
   }

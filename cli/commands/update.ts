@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { chooseInstance } from '../../local/instance.ts';
-import { onInterrupt } from '../../local/interrupt.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
+import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { downloadOptions, toDownloadFolder } from '../fetch/options.ts';
 import { addressOptions, listDrugSources } from '../fetch/sources.ts';
 import { comparisonOptions, toPublishOptions } from '../publish/options.ts';

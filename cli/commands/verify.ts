@@ -1,8 +1,8 @@
-import { CliError } from '../../local/cli-error.ts';
 import { chooseInstance } from '../../local/instance.ts';
-import { onInterrupt } from '../../local/interrupt.ts';
 import { readOrg } from '../../local/token.ts';
 import { defineCommand } from '../../src/commands/command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { verifyInstallation } from '../verify/verify-installation.ts';
 import { apiOptions, openApi } from './api-options.ts';
 
@@ -24,8 +24,8 @@ export const verify = defineCommand(
   async ({ values, env }) => {
     const { url, newToken } = openApi(values, chooseInstance(env), env);
     const token = await newToken().catch((cause) => {
-      if (!(cause instanceof CliError)) throw cause;
-      throw new CliError(`The step "get a token" failed. ${cause.message}`, { cause });
+      if (!(cause instanceof ExplainedError)) throw cause;
+      throw new ExplainedError(`The step "get a token" failed. ${cause.message}`, { cause });
     });
     const hits = await verifyInstallation({
       api: { url, newToken: async () => token, renewable: false },

@@ -1,4 +1,4 @@
-import { CliError } from '../../local/cli-error.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 
 /** A request in the syntax of Kibana's Dev Console. */
 export interface ConsoleRequest {
@@ -16,7 +16,7 @@ const comment = /^\s*(#|\/\/)/;
 
 /**
  * Parses requests: each has a line with method and path, followed by JSON. Lines that begin with `#` or `//` are
- * comments. Throws a CliError with the line number if the text is invalid.
+ * comments. Throws a ExplainedError with the line number if the text is invalid.
  */
 export function parseConsole(text: string): ConsoleRequest[] {
   const requests: (Omit<ConsoleRequest, 'body'> & { readonly lines: string[] })[] = [];
@@ -29,7 +29,7 @@ export function parseConsole(text: string): ConsoleRequest[] {
     } else if (requests.length > 0) {
       requests.at(-1)?.lines.push(line);
     } else if (line.trim() !== '') {
-      throw new CliError(`Line ${index + 1} is not a request. Start with a line such as GET _search.`);
+      throw new ExplainedError(`Line ${index + 1} is not a request. Start with a line such as GET _search.`);
     }
   }
   return requests.map(({ lines, ...request }) => ({ ...request, body: parseBody(lines, request.line) }));
@@ -42,7 +42,7 @@ function parseBody(lines: readonly string[], line: number): string | undefined {
     JSON.parse(text);
     return text;
   } catch (error) {
-    throw new CliError(
+    throw new ExplainedError(
       `The body of the request on line ${line} is not JSON: ${error instanceof Error ? error.message : error}.`,
     );
   }

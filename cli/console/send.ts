@@ -1,4 +1,5 @@
-import { CliError, throwUnreachable } from '../../local/cli-error.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { throwUnreachable } from '../../src/terminal/unreachable.ts';
 import type { ConsoleRequest } from './parse.ts';
 
 export interface Destination {
@@ -48,7 +49,7 @@ function forApi(request: ConsoleRequest): ConsoleRequest {
   const { path, line, body = '{}' } = request;
   if (search.test(path)) return { ...request, method: 'POST', path: 'v1/search', body };
   if (path.startsWith('v1/')) return request;
-  throw new CliError(
+  throw new ExplainedError(
     `The API has no ${path} (line ${line}): use _search or a path under /v1, or --direct for Elasticsearch.`,
   );
 }

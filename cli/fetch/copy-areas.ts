@@ -1,5 +1,5 @@
 /** Copies a user's table of rating areas, so that a folder can be updated on a machine that lacks the file. */
-import { CliError } from '../../local/cli-error.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { recognize } from '../../src/plan-files/cms/kinds.ts';
 import { visitRows } from '../../src/plan-files/cms/rows.ts';
 import { openTables } from '../../src/sheets/table.ts';
@@ -15,7 +15,7 @@ export const isAreaCopy = (tables: unknown): tables is string[] =>
   tables.every((table) => typeof table === 'string' && /^StateCode,[\w .,?\n]+$/.test(table)) &&
   tables.join('').length <= maxLength;
 
-/** Returns a state's rows as CSV, one text for each table of the file that has some. Throws a CliError. */
+/** Returns a state's rows as CSV, one text for each table of the file that has some. Throws a ExplainedError. */
 export async function copyAreas(path: string, state: string): Promise<string[]> {
   const copies: string[] = [];
   for (const table of (await openTables(Bun.file(path))) ?? []) {
@@ -31,7 +31,7 @@ export async function copyAreas(path: string, state: string): Promise<string[]> 
     if (lines.size > 0) copies.push([columns.join(), ...lines].join('\n'));
   }
   if (isAreaCopy(copies)) return copies;
-  throw new CliError(
+  throw new ExplainedError(
     `${path} has too many rows for ${state}. List counties, or ZIP codes by their first digits.`,
   );
 }

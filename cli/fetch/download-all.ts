@@ -1,11 +1,11 @@
 import { join } from 'node:path';
-import { CliError } from '../../local/cli-error.ts';
-import { withLock } from '../../local/lock.ts';
-import { program } from '../../local/program.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { hidePasswords } from '../../src/lib/hide-passwords.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
+import { withLock } from '../../src/terminal/lock.ts';
+import { program } from '../../src/terminal/program.ts';
 import { checkFile } from './check-file.ts';
 import { Absence, download, readKept } from './download.ts';
 import type { FileSet, Source } from './sources.ts';
@@ -23,7 +23,7 @@ interface Failed {
 }
 
 /** A required file could not be downloaded. */
-export class DownloadFailure extends CliError {
+export class DownloadFailure extends ExplainedError {
   /** Each file's URL and what came back, without advice. */
   readonly details: string;
   /** Whether the server answered for each that it has no such file. */

@@ -1,8 +1,8 @@
 /** Follows the insurers' indexes to their `drugs.json` files. Third parties write these URLs and what is behind them. */
 import { join } from 'node:path';
-import { CliError } from '../../local/cli-error.ts';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
 import { hidePasswords } from '../../src/lib/hide-passwords.ts';
 import { recognize } from '../../src/plan-files/cms/kinds.ts';
@@ -41,7 +41,7 @@ export interface IndexOptions {
 export async function readIndexUrls(path: string): Promise<Map<string, string[]>> {
   const tables = (await openTables(Bun.file(path))) ?? [];
   const file = tables.map(recognize).find((found) => found?.kind.name === 'Machine-Readable URL');
-  if (file === undefined) throw new CliError(`${path} has no Machine-Readable URL PUF. Check its URL.`);
+  if (file === undefined) throw new ExplainedError(`${path} has no Machine-Readable URL PUF. Check its URL.`);
   const { table, header, columns } = file;
   const urls = new Map<string, string[]>();
   for await (const { cells } of readRows(table, { row: header.row, columns })) {

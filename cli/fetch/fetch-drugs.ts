@@ -1,6 +1,6 @@
 /** `fetch --drugs`: RxTerms, and the drug lists of the insurers whose plans were fetched. */
 import { join } from 'node:path';
-import { withLock } from '../../local/lock.ts';
+import { withLock } from '../../src/terminal/lock.ts';
 import { sortFiles } from '../drugs/drug-files.ts';
 import { type DrugOptions, type DrugTarget, importDrugs } from '../drugs/import-drugs.ts';
 import { downloadAll } from './download-all.ts';

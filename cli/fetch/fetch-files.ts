@@ -1,6 +1,6 @@
 /** Downloads and checks the files of a plan year. Needs no running Planbase. */
 import { join } from 'node:path';
-import { unlessAborted } from '../../local/interrupt.ts';
+import { unlessAborted } from '../../src/terminal/interrupt.ts';
 import { type ByHand, type Downloads, downloadAll, toCommandLine } from './download-all.ts';
 import { listPlans } from './list-plans.ts';
 import type { FileSet } from './sources.ts';
@@ -26,7 +26,7 @@ export interface Fetched extends Downloads {
   readonly plans: ReadonlyMap<string, readonly string[]>;
 }
 
-/** Throws a CliError if a required file cannot be downloaded, or has no plans for the year or a state. */
+/** Throws a ExplainedError if a required file cannot be downloaded, or has no plans for the year or a state. */
 export async function fetchFiles(sets: readonly FileSet[], options: FetchOptions): Promise<Fetched[]> {
   const { year, folder, ratingAreas, byHand, signal } = options;
   console.error(`Downloading to ${folder}`);

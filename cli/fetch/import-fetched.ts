@@ -1,5 +1,5 @@
 /** Imports downloaded files, and tells whether they have given Planbase plans to quote. */
-import { CliError } from '../../local/cli-error.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toObjectId } from '../../src/plan/id.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { MissingRatingAreas } from '../../src/plan-files/cms/single-areas.ts';
@@ -25,8 +25,8 @@ export async function readFetched(
   } catch (cause) {
     if (!(cause instanceof MissingRatingAreas)) throw cause;
     if (ratingAreasRemedy !== undefined)
-      throw new CliError(`${cause.message}\n${ratingAreasRemedy}`, { cause });
-    throw new CliError(
+      throw new ExplainedError(`${cause.message}\n${ratingAreasRemedy}`, { cause });
+    throw new ExplainedError(
       `${[...plans.keys()].join(', ')} has several rating areas, and the CMS files do not say which counties are in them. ` +
         'Run the command again with --rating-areas FILE, a table with the columns state, countyfip, and ratingarea. ' +
         'CMS lists the areas of each state on its page "Market Rating Reforms: State Specific Geographic Rating Areas".',

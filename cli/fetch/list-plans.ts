@@ -1,4 +1,4 @@
-import { CliError } from '../../local/cli-error.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { states as stateNames, toState } from '../../src/plan/states.ts';
 import { recognize } from '../../src/plan-files/cms/kinds.ts';
 import { getOrAdd } from '../../src/plan-files/cms/values.ts';
@@ -8,7 +8,7 @@ import { openTables } from '../../src/sheets/table.ts';
 import type { FileSet } from './sources.ts';
 
 /**
- * Returns the HIOS IDs that the Plan Attributes PUF has in each of the chosen states. Throws a CliError if it lacks the
+ * Returns the HIOS IDs that the Plan Attributes PUF has in each of the chosen states. Throws a ExplainedError if it lacks the
  * year or one of them.
  */
 export async function listPlans(
@@ -17,14 +17,14 @@ export async function listPlans(
   { states, isFederal }: FileSet,
 ): Promise<Map<string, string[]>> {
   const plans = await listByState(path, year);
-  if (plans.size === 0) throw new CliError(`${path} has no plans for ${year}. Check its URL.`);
+  if (plans.size === 0) throw new ExplainedError(`${path} has no plans for ${year}. Check its URL.`);
   if (states === undefined) return plans;
   const uncovered = [...states].filter((state) => !plans.has(state)).map((state) => stateNames[state]);
   if (uncovered.length > 0) {
     const remedy = isFederal
       ? 'For a state with its own exchange, pass --exchange-url URL.'
       : 'Check its URL.';
-    throw new CliError(
+    throw new ExplainedError(
       `${path} has no plans for ${uncovered.join(' or ')}, so nothing was imported. ` +
         `It covers ${[...plans.keys()].sort().join(', ')}. ${remedy}`,
     );
@@ -36,7 +36,7 @@ export async function listPlans(
 export async function listByState(path: string, year: number): Promise<Map<string, string[]>> {
   const tables = (await openTables(Bun.file(path))) ?? [];
   const file = tables.map(recognize).find((found) => found?.kind.name === 'Plan Attributes');
-  if (file === undefined) throw new CliError(`${path} has no Plan Attributes PUF. Check its URL.`);
+  if (file === undefined) throw new ExplainedError(`${path} has no Plan Attributes PUF. Check its URL.`);
   const { table, header, columns } = file;
   const plans = new Map<string, string[]>();
   for await (const rows of readBatches(table, { row: header.row, columns })) {

@@ -1,4 +1,4 @@
-import { program } from '../../local/program.ts';
+import { program } from '../../src/terminal/program.ts';
 import type { DrugTarget } from '../drugs/import-drugs.ts';
 import type { Reading } from '../import/options.ts';
 import { toDrugTarget } from '../publish/drug-target.ts';

@@ -3,8 +3,8 @@
  * so it has no address, no path and no option that overrides a safeguard. A token can hide in any part of an address.
  */
 import { join } from 'node:path';
-import { CliError } from '../../local/cli-error.ts';
 import { isObject, type Json } from '../../src/json/value.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { states as stateNames } from '../../src/plan/states.ts';
 import { isFromCms } from '../../src/plan-files/imported-plan.ts';
 import type { Folder } from '../../src/published/folder.ts';
@@ -34,7 +34,7 @@ export interface Remembered extends Request {
   readonly isDerived: boolean;
 }
 
-/** Leaves out the states that have been removed, or replaced with other plans. Throws a CliError. */
+/** Leaves out the states that have been removed, or replaced with other plans. Throws a ExplainedError. */
 export async function readRequest({
   folder,
   previous,
@@ -75,7 +75,7 @@ async function isFetched(folder: Folder, market: MarketEntry, hasRecord: boolean
 /** Ignores properties that it does not know. */
 function checkRequest(request: Json, folder: string): Request {
   const refuse = (what: string) =>
-    new CliError(
+    new ExplainedError(
       `${join(folder, manifestPath)} has an invalid "request": ${what}. Correct it, or delete that property and run fetch with --publish again.`,
     );
   const { states, addressOptions: names = [] } = isObject(request) ? request : {};

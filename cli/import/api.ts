@@ -1,7 +1,8 @@
-import { CliError, throwUnreachable } from '../../local/cli-error.ts';
 import { readReason } from '../../src/lib/describe-problem.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { fetchWithRetries } from '../../src/lib/fetch-with-retries.ts';
+import { throwUnreachable } from '../../src/terminal/unreachable.ts';
 import { PlanFile } from './read-plans.ts';
 import { maxLineBytes } from './sender.ts';
 
@@ -13,7 +14,7 @@ export interface Api {
   readonly renewable: boolean;
 }
 
-/** Sends a GET request. Throws a CliError unless it succeeds, or has one of the expected statuses. */
+/** Sends a GET request. Throws a ExplainedError unless it succeeds, or has one of the expected statuses. */
 export async function get(
   { url, newToken }: Api,
   path: string,
@@ -27,10 +28,10 @@ export async function get(
     return throwUnreachable(url, cause);
   });
   if (response.ok || expected.includes(response.status)) return response;
-  throw new CliError(`${url}${path} responded ${response.status}: ${await readReason(response)}`);
+  throw new ExplainedError(`${url}${path} responded ${response.status}: ${await readReason(response)}`);
 }
 
-/** Sends a request that is safe to repeat, again during short outages. Throws a CliError if nothing responds. */
+/** Sends a request that is safe to repeat, again during short outages. Throws a ExplainedError if nothing responds. */
 export function send(
   api: Api,
   method: string,
@@ -54,7 +55,7 @@ export function send(
   });
 }
 
-/** Yields the lines of an export without its marks. Throws a CliError if it is incomplete. */
+/** Yields the lines of an export without its marks. Throws a ExplainedError if it is incomplete. */
 export async function* readExport(api: Api, signal: AbortSignal, query = ''): AsyncGenerator<Uint8Array> {
   const { body } = await get(api, `/v1/exports?hasMarks=true${query}`, signal);
   const file = new PlanFile(body ?? new Blob().stream(), 0, maxLineBytes);
@@ -62,7 +63,9 @@ export async function* readExport(api: Api, signal: AbortSignal, query = ''): As
     for await (const { bytes } of file.lines()) if (bytes !== undefined) yield bytes;
   } catch (cause) {
     signal.throwIfAborted();
-    throw new CliError(`The export was interrupted: ${toReason(cause)}. Run the command again.`, { cause });
+    throw new ExplainedError(`The export was interrupted: ${toReason(cause)}. Run the command again.`, {
+      cause,
+    });
   }
-  if (!file.isComplete) throw new CliError('The export is incomplete. Run the command again.');
+  if (!file.isComplete) throw new ExplainedError('The export is incomplete. Run the command again.');
 }

@@ -2,11 +2,11 @@ import { afterAll, beforeEach, expect, setDefaultTimeout, spyOn, test } from 'bu
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { CliError } from '../../local/cli-error.ts';
 import { openInstance } from '../../local/instance.ts';
 import { type LineDocument, readLine } from '../../src/handlers/imports/read-line.ts';
 import { objectOwned, outdated } from '../../src/handlers/problems.ts';
 import { readLines } from '../../src/json/lines.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { makeVariants } from '../../src/plan/checks/variants.fixture.ts';
 import { problem } from '../../src/routes/answer.ts';
 import { planNumber } from '../../test/support/plans.ts';
@@ -134,7 +134,7 @@ async function run(text?: string | Uint8Array, ...options: readonly string[]) {
   try {
     result.code = await importPlans.run(args, { instance, env: process.env });
   } catch (error) {
-    if (!(error instanceof CliError)) throw error;
+    if (!(error instanceof ExplainedError)) throw error;
     result.output += error.message;
   }
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.removeAllListeners(signal);

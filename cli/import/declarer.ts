@@ -1,6 +1,6 @@
-import { CliError } from '../../local/cli-error.ts';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { readReason } from '../../src/lib/describe-problem.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import {
   type Declaration,
   describeDeclaration,
@@ -76,7 +76,9 @@ export class Declarer {
     }
     if (response.status !== 404) {
       const reason = await readReason(response);
-      throw new CliError(`The market ${market.state} ${market.planYear} could not be declared: ${reason}`);
+      throw new ExplainedError(
+        `The market ${market.state} ${market.planYear} could not be declared: ${reason}`,
+      );
     }
     this.#isSupported = false;
     this.#bar.say('This version of the API has no market declarations, so only the plans are imported.');

@@ -1,4 +1,4 @@
-import { CliError } from '../../local/cli-error.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { StoredPlans } from '../../src/plan-files/decision.ts';
 import { type MarketName, toMarketPath } from '../../src/plan-files/declarations.ts';
@@ -57,7 +57,7 @@ export class ExportedPlans implements StoredPlans {
       await this.#load();
       return true;
     } catch (error) {
-      if (error instanceof CliError) return false;
+      if (error instanceof ExplainedError) return false;
       throw error;
     }
   }

@@ -1,6 +1,5 @@
-import { CliError } from '../../local/cli-error.ts';
-import { unlessAborted } from '../../local/interrupt.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import {
@@ -9,6 +8,7 @@ import {
   findMarket,
   toWithdrawal,
 } from '../../src/plan-files/declarations.ts';
+import { unlessAborted } from '../../src/terminal/interrupt.ts';
 import { Declarer } from './declarer.ts';
 import { ExportedPlans } from './exported-plans.ts';
 import { writeLines } from './lines.ts';
@@ -22,7 +22,7 @@ import { transfer } from './transfer.ts';
 export async function importJson(paths: readonly string[], options: ImportOptions): Promise<number> {
   const { api, signal, out } = options;
   const [path] = paths;
-  if (options.states !== undefined) throw new CliError('--state works only with tables and CMS files.');
+  if (options.states !== undefined) throw new ExplainedError('--state works only with tables and CMS files.');
   if (out === undefined && !options.dryRun) return await send(paths, options);
   const plans = new PlanFile(openSource(path), 0, maxLineBytes);
   let code = 0;
@@ -72,18 +72,18 @@ async function readMarkets(
   return { declarations, isStored };
 }
 
-/** Returns the declarations of `--whole-market`. Throws a CliError if a plan of the file could be missing from them. */
+/** Returns the declarations of `--whole-market`. Throws a ExplainedError if a plan of the file could be missing from them. */
 export async function readWholeMarkets(
   path: string | undefined,
   signal: AbortSignal,
   onLine?: (objectId: string, plan: Plan | undefined) => Promise<void>,
 ): Promise<Declaration[]> {
-  if (path === undefined) throw new CliError('--whole-market needs a file, not standard input.');
+  if (path === undefined) throw new ExplainedError('--whole-market needs a file, not standard input.');
   const { readPlanLine } = await import('./read-plan-line.ts');
   const file = new PlanFile(openSource(path), 0, maxLineBytes);
   const declarations = new Declarations('whole');
   const refuse = (reason: string) =>
-    new CliError(`Nothing was imported, because the file cannot be a whole market. ${reason}`);
+    new ExplainedError(`Nothing was imported, because the file cannot be a whole market. ${reason}`);
   for await (const { number, bytes } of file.lines()) {
     signal.throwIfAborted();
     const line = readPlanLine(bytes);

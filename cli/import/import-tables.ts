@@ -1,11 +1,11 @@
-import { CliError } from '../../local/cli-error.ts';
-import { unlessAborted } from '../../local/interrupt.ts';
 import { readClaim } from '../../local/token.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { Decision, Rules } from '../../src/plan-files/decision.ts';
 import type { PlanFiles } from '../../src/plan-files/layouts.ts';
 import { readSteps, type Step, type StepOptions } from '../../src/plan-files/steps.ts';
+import { unlessAborted } from '../../src/terminal/interrupt.ts';
 import { Declarer } from './declarer.ts';
 import { ExportedPlans } from './exported-plans.ts';
 import { toLines, writeLines } from './lines.ts';
@@ -114,5 +114,5 @@ async function readRules({ api, overwrite = false, removeMissing = false }: Impo
 
 /** With --out, a token is needed only for its organization. */
 function suggestOrg(cause: unknown): never {
-  throw new CliError(`${toReason(cause)} Or name the plans' organization with --org.`, { cause });
+  throw new ExplainedError(`${toReason(cause)} Or name the plans' organization with --org.`, { cause });
 }

@@ -1,8 +1,8 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { setImmediate } from 'node:timers/promises';
-import { CliError } from '../../local/cli-error.ts';
 import type { Line } from '../../src/json/lines.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type Decision, isWritten } from '../../src/plan-files/decision.ts';
 import { writeWhole } from '../write-whole.ts';
 import { toText } from './plan-text.ts';
@@ -49,7 +49,7 @@ export async function writeLines(
 
 async function* toNdjson(lines: AsyncIterable<Line>): AsyncGenerator<Uint8Array> {
   for await (const { number, bytes } of lines) {
-    if (bytes === undefined) throw new CliError(`Line ${number} is longer than ${maxLineBytes} bytes.`);
+    if (bytes === undefined) throw new ExplainedError(`Line ${number} is longer than ${maxLineBytes} bytes.`);
     yield endLine(bytes);
   }
 }

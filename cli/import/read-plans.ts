@@ -1,5 +1,5 @@
-import { CliError } from '../../local/cli-error.ts';
 import { type Line, readLines } from '../../src/json/lines.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { PlanAtRevision } from '../../src/plan-files/table/plan-table.ts';
 import { type Chunks, peek, toStream, toUtf8 } from '../../src/sheets/decode.ts';
 import { splitJson } from './split-json.ts';
@@ -42,7 +42,7 @@ export class PlanFile {
    * Yields each plan: one line of NDJSON, or one object of a list or of text with line breaks in it, whose `number` then
    * counts the plans.
    *
-   * @throws {CliError} if the file does not begin like JSON
+   * @throws {ExplainedError} if the file does not begin like JSON
    */
   async *lines(): AsyncGenerator<Line, void, undefined> {
     const { beginning, whole } = await peek(
@@ -102,7 +102,7 @@ function startsWith(bytes: Uint8Array, start: Uint8Array): boolean {
  * Returns whether each plan is on a line of its own, or an object anywhere in the text. Undefined if the beginning is too
  * short to tell.
  *
- * @throws {CliError} if it is not JSON
+ * @throws {ExplainedError} if it is not JSON
  */
 function recognise(beginning: Uint8Array): 'lines' | 'objects' | undefined {
   // Also removes a byte order mark.
@@ -119,9 +119,9 @@ function recognise(beginning: Uint8Array): 'lines' | 'objects' | undefined {
   return next.startsWith('{') ? 'lines' : 'objects';
 }
 
-function notJson(first: string): CliError {
+function notJson(first: string): ExplainedError {
   const isTable = /[,;\t]/.test(first) && !first.startsWith('<');
-  return new CliError(
+  return new ExplainedError(
     isTable
       ? 'The text looks like a table (CSV). Pass its file name instead of using standard input.'
       : 'The file does not begin with a JSON object or list. Convert it to JSON, with plans as in the example of POST /v1/plans.',

@@ -1,7 +1,7 @@
 /** What `import` and `publish` share: which files to read, and how. */
 import { existsSync, statSync } from 'node:fs';
-import { CliError } from '../../local/cli-error.ts';
 import type { Options, Values } from '../../src/commands/command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { StepOptions } from '../../src/plan-files/steps.ts';
 import { userPath } from '../user-path.ts';
 import type { Reading } from './options.ts';
@@ -26,9 +26,9 @@ export const readingOptions = {
 
 export function toReading(values: Values<typeof readingOptions>): Omit<Reading, 'signal'> {
   if (values.extract && values['whole-market'])
-    throw new CliError('Give --extract or --whole-market, not both.');
+    throw new ExplainedError('Give --extract or --whole-market, not both.');
   if (values.year !== undefined && !/^20\d\d$/.test(values.year))
-    throw new CliError('--year must be a plan year, such as 2027.');
+    throw new ExplainedError('--year must be a plan year, such as 2027.');
   return {
     year: values.year === undefined ? undefined : Number(values.year),
     states: readStates(values.state),
@@ -52,12 +52,14 @@ export const toStepOptions = (org: string, reading: Reading): Omit<StepOptions, 
 export function toPaths(operands: readonly string[]): string[] {
   const [file] = operands;
   if (file === undefined || (file === '-' && operands.length > 1))
-    throw new CliError('Give a file, or - alone for standard input.');
+    throw new ExplainedError('Give a file, or - alone for standard input.');
   const paths = file === '-' ? [] : operands.map(userPath);
   for (const path of paths) {
-    if (!existsSync(path)) throw new CliError(`File not found: ${path}.`);
+    if (!existsSync(path)) throw new ExplainedError(`File not found: ${path}.`);
     if (!statSync(path).isFile())
-      throw new CliError(`${path} is not a regular file. Pipe it to standard input and give - instead.`);
+      throw new ExplainedError(
+        `${path} is not a regular file. Pipe it to standard input and give - instead.`,
+      );
   }
   return paths;
 }

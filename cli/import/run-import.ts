@@ -1,5 +1,5 @@
-import { CliError } from '../../local/cli-error.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { openFiles } from '../../src/plan-files/layouts.ts';
 import { ApiTarget } from '../drugs/api-target.ts';
 import { readWithDrugs } from '../drugs/drug-files.ts';
@@ -41,7 +41,8 @@ export async function runImport(
 
 function importFiles(paths: readonly string[], options: ImportOptions): Promise<number> {
   const openTarget = () => {
-    if (options.out !== undefined) throw new CliError('--out writes only plans. Leave out the drug files.');
+    if (options.out !== undefined)
+      throw new ExplainedError('--out writes only plans. Leave out the drug files.');
     return ApiTarget.open(options);
   };
   return readWithDrugs(paths, options, openTarget, (others, target) =>

@@ -1,6 +1,6 @@
-import { CliError } from '../../local/cli-error.ts';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { delay } from '../../src/lib/delay.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPlanPath } from '../../src/plan-files/revisions.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import { type Api, get } from './api.ts';
@@ -70,7 +70,7 @@ export class SearchProgress {
           'searchable. It continues in the background; with --wait, this command waits for it.',
       );
     } catch (error) {
-      if (!(error instanceof CliError)) throw error;
+      if (!(error instanceof ExplainedError)) throw error;
       bar.say(`Could not check whether search has caught up: ${error.message}`);
     }
   }
@@ -86,7 +86,7 @@ export class SearchProgress {
         await this.#update();
         reason = 'An operator can see why with GET /v1/pipeline.';
       } catch (error) {
-        if (!(error instanceof CliError)) throw error;
+        if (!(error instanceof ExplainedError)) throw error;
         reason = error.message;
       }
       const done = this.#searchable;

@@ -1,5 +1,5 @@
-import { CliError } from '../../local/cli-error.ts';
-import { untilAborted } from '../../local/interrupt.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { untilAborted } from '../../src/terminal/interrupt.ts';
 import type { Sender, SessionEnd, Target } from './sender.ts';
 
 /** Maximum number of attempts without progress, which take about half a minute. */
@@ -46,7 +46,7 @@ export async function sendAll(
     if (signal.aborted) return false;
     attempts = sender.answered > answered ? 1 : attempts + 1;
     if (attempts >= maxAttempts || isFinal(end, renewable && attempts === 1)) {
-      throw new CliError(`The import cannot continue: ${end.detail} Run the command again to resume.`);
+      throw new ExplainedError(`The import cannot continue: ${end.detail} Run the command again to resume.`);
     }
     if (attempts === 1) say(`Connection lost (${end.detail}); reconnecting.`);
     const delayMs = Math.min(250 * 2 ** (attempts - 1), maxRetryDelayMs);

@@ -1,9 +1,9 @@
 import { expect, test } from 'bun:test';
 import { isBuiltin } from 'node:module';
 import { join, resolve } from 'node:path';
-import { root } from '../../local/program.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import quotes from '../../packages/planbase-quotes/package.json' with { type: 'json' };
+import { root } from '../../src/terminal/program.ts';
 import { devCommands } from '../../workshop/commands/all.ts';
 import { userCommands } from '../commands/all.ts';
 import { chooseSet, narrow } from './package-sets.mjs';

@@ -4,7 +4,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import { CliError } from '../../local/cli-error.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { Folder } from '../../src/published/folder.ts';
 import { folderFormat, type MarketEntry } from '../../src/published/format.ts';
 import { type Comparison, compareMarket, givesWayToNothing } from './compare.ts';
@@ -36,7 +36,7 @@ export interface Choice {
 
 const withPlans = (entry: MarketEntry | undefined) => (entry?.planCount ? entry : undefined);
 
-/** Throws a CliError, before it writes anything, if two organizations' plans would be in the folder. */
+/** Throws a ExplainedError, before it writes anything, if two organizations' plans would be in the folder. */
 export async function chooseMarkets(
   files: DataFiles,
   previous: Folder | undefined,
@@ -54,7 +54,7 @@ export async function chooseMarkets(
   if (previous !== undefined && previous.manifest.org !== edition.org) {
     if (staying.some(isKept) || (!options.removeMissing && (await hasRealPlans(folder, staying)))) {
       const replace = options.isEverything ? ' To replace them, add --remove-missing.' : '';
-      throw new CliError(
+      throw new ExplainedError(
         `The folder has the plans of ${previous.manifest.org}, not of ${edition.org}. Add --org with that organization, or name another folder.${replace}`,
       );
     }

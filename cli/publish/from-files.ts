@@ -1,16 +1,16 @@
 /** Reads what `import` reads, and refuses what the API would refuse, without a server. */
 
 import { setImmediate } from 'node:timers/promises';
-import { CliError } from '../../local/cli-error.ts';
-import { unlessAborted } from '../../local/interrupt.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import type { Line } from '../../src/json/lines.ts';
 import { count } from '../../src/lib/count.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { type Declaration, describeDeclaration, settle } from '../../src/plan-files/declarations.ts';
 import { openFiles, type PlanFiles } from '../../src/plan-files/layouts.ts';
 import { readSteps } from '../../src/plan-files/steps.ts';
+import { unlessAborted } from '../../src/terminal/interrupt.ts';
 import { Failures } from '../import/failures.ts';
 import { readWholeMarkets } from '../import/import-json.ts';
 import type { Reading } from '../import/options.ts';
@@ -142,7 +142,7 @@ async function readTables(
 }
 
 async function readJson(path: string | undefined, options: FileOptions, intake: Intake): Promise<boolean> {
-  if (options.states !== undefined) throw new CliError('--state works only with tables and CMS files.');
+  if (options.states !== undefined) throw new ExplainedError('--state works only with tables and CMS files.');
   const declarations = options.wholeMarket ? await readWholeMarkets(path, options.signal) : [];
   const file = new PlanFile(openSource(path), 0, maxLineBytes);
   for await (const line of file.lines()) await intake.addLine(line);

@@ -1,11 +1,11 @@
 /** The plan finder in a published folder: `index.html`, and its scripts in a folder that is named by their content. */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { root } from '../../local/program.ts';
 import type { SiteConfig } from '../../src/config/site-config.ts';
 import { withPreloads } from '../../src/lib/module-preloads.ts';
 import { pageFolder } from '../../src/lib/page-folder.ts';
 import { toDataPath, toFileName } from '../../src/published/format.ts';
+import { root } from '../../src/terminal/program.ts';
 import type { Target } from './target.ts';
 
 /** The page can reach no other host, whatever a plan's text contains. */

@@ -1,7 +1,7 @@
-import { CliError } from '../../local/cli-error.ts';
-import { program } from '../../local/program.ts';
 import { count } from '../../src/lib/count.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
+import { program } from '../../src/terminal/program.ts';
 import type { Change, MarketResult } from './choose-markets.ts';
 import { givesWayToNothing } from './compare.ts';
 import { describeChange } from './describe-change.ts';
@@ -79,10 +79,12 @@ export async function runPublish(
   return end(hasFaults ? 1 : 0, markets, options);
 }
 
-/** Rewrites the page and its configuration. Throws a CliError. */
+/** Rewrites the page and its configuration. Throws a ExplainedError. */
 export async function runPageOnly(site: Site, options: PublishOptions = {}): Promise<Published> {
   if (site.previous === undefined)
-    throw new CliError(`Nothing is published in ${site.folder} yet. Publish plans first, or --examples.`);
+    throw new ExplainedError(
+      `Nothing is published in ${site.folder} yet. Publish plans first, or --examples.`,
+    );
   if (!options.dryRun) await site.publishPage();
   (options.json ? console.error : console.log)(
     options.dryRun

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { CliError } from '../../local/cli-error.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 
 /** Only what `publish` writes, because the folder may have other files, too. */
 const published = /^\/(index\.html|planbase\.json|data\/[a-z]+\.json|page\/[a-z]+\/\w[\w.-]*)$/;
@@ -7,7 +7,7 @@ const published = /^\/(index\.html|planbase\.json|data\/[a-z]+\.json|page\/[a-z]
 /** A browser keeps saved clients by the page's address, so it must be the same at every start. */
 export const defaultPort = 17_470;
 
-/** Serves a published folder to this machine. Throws a CliError if the port is taken. */
+/** Serves a published folder to this machine. Throws a ExplainedError if the port is taken. */
 export function serveFolder(folder: string, port = 0): Bun.Server<undefined> {
   try {
     return Bun.serve({
@@ -23,7 +23,7 @@ export function serveFolder(folder: string, port = 0): Bun.Server<undefined> {
       },
     });
   } catch (cause) {
-    throw new CliError(
+    throw new ExplainedError(
       `Cannot serve on port ${port}. Stop the program that uses it, or choose another --port.`,
       { cause },
     );

@@ -5,12 +5,12 @@
 import { existsSync, statSync } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { CliError } from '../../local/cli-error.ts';
-import { withLock } from '../../local/lock.ts';
 import { readSiteConfig } from '../../src/config/site.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { Failure } from '../../src/lib/failure.ts';
 import { type Folder, openFolder } from '../../src/published/folder.ts';
 import { type Manifest, manifestPath, toDataPath } from '../../src/published/format.ts';
+import { withLock } from '../../src/terminal/lock.ts';
 import { userPath } from '../user-path.ts';
 import { type Change, chooseMarkets } from './choose-markets.ts';
 import { DataFiles } from './data-files.ts';
@@ -27,21 +27,23 @@ export interface Site {
   readonly previous: Folder | undefined;
   /** What the folder has kept of `PublishOptions.toRequest`. It comes from a file, so check it. */
   readonly request: unknown;
-  /** Publishes the markets that do not get worse, and returns what became of each. Throws a CliError. */
+  /** Publishes the markets that do not get worse, and returns what became of each. Throws a ExplainedError. */
   publish(edition: Edition, options?: PublishOptions): Promise<readonly Change[]>;
-  /** Rewrites the page of a published folder, and reads no plans. Throws a CliError. */
+  /** Rewrites the page of a published folder, and reads no plans. Throws a ExplainedError. */
   publishPage(): Promise<void>;
 }
 
 /**
- * Changes nothing. Throws a CliError if the folder is damaged, or has a page that `publish` did not write.
+ * Changes nothing. Throws a ExplainedError if the folder is damaged, or has a page that `publish` did not write.
  *
  * @param configPath the page's name, logo and so on; without it, those of the previous run stay
  */
 export async function openSite(folder: string, signal: AbortSignal, configPath?: string): Promise<Site> {
   const config = configPath === undefined ? undefined : await readSiteConfig(userPath(configPath));
   if (existsSync(folder) && !statSync(folder).isDirectory())
-    throw new CliError(`${folder} is not a folder. Name the folder to write first, and then the files.`);
+    throw new ExplainedError(
+      `${folder} is not a folder. Name the folder to write first, and then the files.`,
+    );
   const target = toFolder(folder, signal);
   const isPublished = () => existsSync(join(folder, manifestPath));
   const openPrevious = async () => (isPublished() ? await openFolder(target.read) : undefined);
@@ -50,7 +52,7 @@ export async function openSite(folder: string, signal: AbortSignal, configPath?:
     const path = join(folder, 'index.html');
     const html = existsSync(path) ? await readFile(path, 'utf8') : undefined;
     if (html === undefined || isOwnPage(html)) return html;
-    throw new CliError(
+    throw new ExplainedError(
       `${folder} has an index.html that publish did not write. Name a new folder, or one inside it.`,
     );
   }
@@ -119,9 +121,11 @@ export async function openSite(folder: string, signal: AbortSignal, configPath?:
 function explain<Result>(folder: string, work: Promise<Result>): Promise<Result> {
   return work.catch((cause: unknown) => {
     if (cause instanceof Failure)
-      throw new CliError(`${cause.detail} To start over, delete ${join(folder, manifestPath)}.`, { cause });
+      throw new ExplainedError(`${cause.detail} To start over, delete ${join(folder, manifestPath)}.`, {
+        cause,
+      });
     if (cause instanceof Error && 'syscall' in cause)
-      throw new CliError(`Cannot write to ${folder}: ${cause.message}`, { cause });
+      throw new ExplainedError(`Cannot write to ${folder}: ${cause.message}`, { cause });
     throw cause;
   });
 }

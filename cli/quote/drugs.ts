@@ -1,6 +1,7 @@
 /** `quote --drug`: finds drugs by name in this process, and shows how each plan covers them. */
-import { CliError } from '../../local/cli-error.ts';
+
 import { UsageError } from '../../src/commands/command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import { toDollars } from '../../src/plan/care/cost-sharing.ts';
 import { toServiceName } from '../../src/plan/care/service-words.ts';
@@ -72,7 +73,8 @@ async function readNames(quoter: Quoter, org: string | undefined): Promise<DrugN
   const response = await quoter.get(
     `/v1/drug-names${org === undefined ? '' : `?org=${encodeURIComponent(org)}`}`,
   );
-  if (!response.ok) throw new CliError(`Drugs cannot be found by name. ${await explainRefusal(response)}`);
+  if (!response.ok)
+    throw new ExplainedError(`Drugs cannot be found by name. ${await explainRefusal(response)}`);
   // The API returns what the contract says.
   return (await response.json()) as DrugNames;
 }
@@ -81,7 +83,8 @@ async function readNames(quoter: Quoter, org: string | undefined): Promise<DrugN
 function findCode(name: string, search: ReturnType<typeof openSearch>): string {
   const matches = search(name, maxChoices);
   const [best] = matches;
-  if (best === undefined) throw new CliError(toPrintable(`No drug matches "${name}". Try fewer words.`));
+  if (best === undefined)
+    throw new ExplainedError(toPrintable(`No drug matches "${name}". Try fewer words.`));
   const [product] = best.products;
   if (best.isClear && product !== undefined) return product.rxcui;
   const choices = matches.flatMap((match) =>
@@ -89,7 +92,7 @@ function findCode(name: string, search: ReturnType<typeof openSearch>): string {
   );
   const rest = choices.length > maxChoices ? ['For other choices, add the strength.'] : [];
   const lines = [`Which drug do you mean by "${name}"?`, ...choices.slice(0, maxChoices), ...rest];
-  throw new CliError(lines.map(toPrintable).join('\n'));
+  throw new ExplainedError(lines.map(toPrintable).join('\n'));
 }
 
 const describeCoverage = ({ coverage }: QuotedDrug): string =>

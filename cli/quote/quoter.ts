@@ -1,14 +1,15 @@
 /** Where a command gets its quotes: from a published folder, from an API, or from the fictional examples. */
-import { CliError } from '../../local/cli-error.ts';
+
 import { chooseInstance, type Environment } from '../../local/instance.ts';
 import { defaultAccount } from '../../local/issuer/account.ts';
-import { isProduction } from '../../local/program.ts';
 import { type Options, UsageError } from '../../src/commands/command.ts';
 import { describeProblem } from '../../src/lib/describe-problem.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { Failure } from '../../src/lib/failure.ts';
 import { createPublishedApi } from '../../src/published/fetch.ts';
 import type { ReadFile } from '../../src/published/folder.ts';
 import { readFrom } from '../../src/published/read-source.ts';
+import { isProduction } from '../../src/terminal/program.ts';
 import { userPath } from '../user-path.ts';
 
 export const fromOption = {
@@ -20,12 +21,12 @@ type Source = Readonly<Partial<Record<'from' | 'url' | 'token' | 'org', string |
 export interface Quoter {
   /** Completes "The plans are …". */
   readonly origin: string;
-  /** Both send a request that changes nothing, and throw a CliError if nothing responds. */
+  /** Both send a request that changes nothing, and throw a ExplainedError if nothing responds. */
   get(path: string): Promise<Response>;
   post(path: string, body: unknown): Promise<Response>;
 }
 
-/** Opens the folder of `--from`, or else the API. Throws a CliError if the folder cannot be read. */
+/** Opens the folder of `--from`, or else the API. Throws a ExplainedError if the folder cannot be read. */
 export async function openQuoter(source: Source, env: Environment, signal: AbortSignal): Promise<Quoter> {
   const { from, url, token } = source;
   if (from !== undefined) {
@@ -87,7 +88,7 @@ async function openPublished(readFile: ReadFile, toOrigin: (date: string) => str
   const api = createPublishedApi(readFile, { isPinned: true, maxBytes: Infinity });
   const folder = await api.reader.refresh().catch((cause) => {
     throw cause instanceof Failure
-      ? new CliError(`The plans are not available. ${cause.detail}`, { cause })
+      ? new ExplainedError(`The plans are not available. ${cause.detail}`, { cause })
       : cause;
   });
   return {

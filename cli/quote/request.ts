@@ -1,8 +1,9 @@
 /** The request of `quote`, from its options or from a file. */
-import { CliError } from '../../local/cli-error.ts';
+
 import { type Options, UsageError, type Values } from '../../src/commands/command.ts';
 import { parseJson } from '../../src/json/parse.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { QuotePerson, QuoteRequest } from '../../src/plan/types.ts';
 import { readAmount } from '../../src/sheets/cells.ts';
 import { userPath } from '../user-path.ts';
@@ -107,7 +108,7 @@ export function toInteger(option: string, text: string): number {
 /** @param name a path, or `-` for standard input */
 export async function readRequest(name: string): Promise<unknown> {
   const bytes = await (name === '-' ? Bun.stdin : Bun.file(userPath(name))).bytes().catch((cause) => {
-    throw new CliError(`The request cannot be read: ${toReason(cause)}`, { cause });
+    throw new ExplainedError(`The request cannot be read: ${toReason(cause)}`, { cause });
   });
   // Windows PowerShell writes UTF-16.
   const isUtf16 = bytes[0] === 0xff && bytes[1] === 0xfe;
@@ -117,6 +118,6 @@ export async function readRequest(name: string): Promise<unknown> {
       `is not valid JSON${fault ? `: at line ${fault.line}, column ${fault.column}, ${fault.problem}` : ''}`,
     ambiguous: ({ line, column, problem }) => `is ambiguous: at line ${line}, column ${column}, ${problem}`,
   });
-  if ('detail' in parsed) throw new CliError(`The request ${parsed.detail}.`);
+  if ('detail' in parsed) throw new ExplainedError(`The request ${parsed.detail}.`);
   return parsed.value;
 }

@@ -1,9 +1,9 @@
 /** Downloads and reads the files of one plan year and exchange. Whatever goes wrong stays with their markets. */
 import { join } from 'node:path';
-import { CliError } from '../../local/cli-error.ts';
-import { unlessAborted } from '../../local/interrupt.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { law } from '../../src/plan/subsidy/law.ts';
+import { unlessAborted } from '../../src/terminal/interrupt.ts';
 import type { DrugTarget } from '../drugs/import-drugs.ts';
 import type { Insurer } from '../drugs/insurers.ts';
 import { DownloadFailure, downloadAll } from '../fetch/download-all.ts';
@@ -182,7 +182,7 @@ function explain(error: unknown, job: Job, run: Run): [reason: string, remedy: s
   if (error instanceof Error && 'syscall' in error)
     return [error.message, 'Check the permissions and the free space there, or choose another --folder.'];
   const files = locateFiles(job, run);
-  if (error instanceof CliError)
+  if (error instanceof ExplainedError)
     return [
       error.message,
       `If their layout has changed, upgrade Planbase, or correct a copy and pass it to publish. ${files}`,

@@ -3,9 +3,9 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { CliError } from '../../local/cli-error.ts';
-import { program } from '../../local/program.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { hasOwnExchange } from '../../src/plan/enrollment/exchanges.ts';
+import { program } from '../../src/terminal/program.ts';
 import { copyAreas } from '../fetch/copy-areas.ts';
 import {
   addRequest,
@@ -31,13 +31,13 @@ export interface UpdateOptions extends Pick<Run, 'folder' | 'values' | 'confirmV
   readonly publishing: PublishOptions;
 }
 
-/** Returns the exit code. Throws a CliError if the folder has nothing that it can update. */
+/** Returns the exit code. Throws a ExplainedError if the folder has nothing that it can update. */
 export async function runUpdate(site: Site, options: UpdateOptions): Promise<number> {
   const { values, publishing } = options;
   const remembered = await readRequest(site);
   if (site.previous === undefined || remembered.markets.length === 0) {
     const what = site.previous === undefined ? 'Nothing is published in' : 'No plans were fetched into';
-    throw new CliError(
+    throw new ExplainedError(
       `${what} ${site.folder}, so there is nothing to update. To publish CMS's plans there, run ${program} fetch YEAR --state STATE --publish FOLDER.`,
     );
   }
@@ -119,7 +119,7 @@ async function addAreas(
       if (ratingAreas.length > 0) states[state] = { latestYear, ratingAreas };
     }
     if (Object.keys(states).length === 0)
-      throw new CliError(
+      throw new ExplainedError(
         `${path} has no rating areas for a state-based exchange of this site. It needs the columns state, countyfip, and ratingarea.`,
       );
   }

@@ -1,9 +1,10 @@
 /** Takes a plan through its whole life, as a client of the API. That needs every process and every engine. */
-import { CliError } from '../../local/cli-error.ts';
-import { type Print, seconds, table } from '../../local/print.ts';
+
 import { describeProblem } from '../../src/lib/describe-problem.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPlanPath } from '../../src/plan-files/revisions.ts';
 import type { components } from '../../src/routes/generated/types.ts';
+import { type Print, seconds, table } from '../../src/terminal/print.ts';
 import { type Api, send } from '../import/api.ts';
 import { copySample, type Sample } from './sample.ts';
 
@@ -21,7 +22,7 @@ export interface Verification {
 const stepMs = 90_000;
 const cleanUpMs = 10_000;
 
-/** Prints each step, and returns a table of the queries' hits. Throws a CliError that names the step that failed. */
+/** Prints each step, and returns a table of the queries' hits. Throws a ExplainedError that names the step that failed. */
 export async function verifyInstallation({ api, org, print, signal }: Verification): Promise<string> {
   const sample = copySample(org, `verify-${crypto.randomUUID()}-`);
   const { objectId } = sample.plan;
@@ -37,9 +38,9 @@ export async function verifyInstallation({ api, org, print, signal }: Verificati
         .cleanUp()
         .catch(() => print(`If the plan ${objectId} was written, it is still there. Delete it.`));
       signal.throwIfAborted();
-      if (!(cause instanceof CliError || timeout.aborted)) throw cause;
-      const reason = cause instanceof CliError ? cause.message : `It took over ${seconds(stepMs)}.`;
-      throw new CliError(`The step "${name}" failed. ${reason}\nIt needs ${needs}.`, { cause });
+      if (!(cause instanceof ExplainedError || timeout.aborted)) throw cause;
+      const reason = cause instanceof ExplainedError ? cause.message : `It took over ${seconds(stepMs)}.`;
+      throw new ExplainedError(`The step "${name}" failed. ${reason}\nIt needs ${needs}.`, { cause });
     }
   };
   const search = 'Elasticsearch and a search consumer';
@@ -63,7 +64,7 @@ interface Written {
   readonly after: Headers;
 }
 
-/** The requests for one copy of the sample. Each method throws a CliError unless the API answers as it should. */
+/** The requests for one copy of the sample. Each method throws a ExplainedError unless the API answers as it should. */
 class Trial {
   readonly #api: Api;
   readonly #sample: Sample;
@@ -87,7 +88,7 @@ class Trial {
       rows.push([title, await this.#count(body.query, after), hits]);
     const text = table([['query', 'hits', 'expected'], ...rows]);
     if (rows.every(([, hits, expected]) => hits === expected)) return text;
-    throw new CliError(`The hits are not as expected.\n${text}`);
+    throw new ExplainedError(`The hits are not as expected.\n${text}`);
   }
 
   async change({ ifMatch }: Written): Promise<Written> {
@@ -95,17 +96,18 @@ class Trial {
     const changed = await this.#write('PATCH', this.#path, { planCostShares: { copay } }, ifMatch);
     const query = { has_child: { type: 'planCostShare', query: { term: { copay } } } };
     if ((await this.#count(query, changed.after)) === 1) return changed;
-    throw new CliError('A search does not find the new copay.');
+    throw new ExplainedError('A search does not find the new copay.');
   }
 
   async readHistory({ after }: Written): Promise<void> {
     const { items } = await this.#read<Schemas['RevisionPage']>('GET', `${this.#path}/revisions`, after);
-    if (items.length !== 2) throw new CliError(`The history lists ${items.length} of its 2 revisions.`);
+    if (items.length !== 2) throw new ExplainedError(`The history lists ${items.length} of its 2 revisions.`);
   }
 
   async delete({ ifMatch }: Written): Promise<void> {
     const { after } = await this.#write('DELETE', this.#path, undefined, ifMatch);
-    if ((await this.#count({ match_all: {} }, after)) > 0) throw new CliError('A search still finds it.');
+    if ((await this.#count({ match_all: {} }, after)) > 0)
+      throw new ExplainedError('A search still finds it.');
   }
 
   /** Rejects if the plan may still exist. */
@@ -113,7 +115,7 @@ class Trial {
     const { status } = await send(this.#api, 'DELETE', this.#path, undefined, this.#signal, {
       'if-match': '*',
     });
-    if (status === 429 || status >= 500) throw new CliError(`The API responded ${status}.`);
+    if (status === 429 || status >= 500) throw new ExplainedError(`The API responded ${status}.`);
   }
 
   /** Counts only the objects of this plan, because the third query matches other plans, too. */
@@ -131,7 +133,9 @@ class Trial {
     });
     const changeToken = response.headers.get('change-token');
     if (changeToken === null)
-      throw new CliError(`${this.#api.url} sent no Change-Token. Check the URL, and any proxy in front.`);
+      throw new ExplainedError(
+        `${this.#api.url} sent no Change-Token. Check the URL, and any proxy in front.`,
+      );
     return {
       ifMatch: { 'if-match': response.headers.get('etag') ?? '' },
       after: { 'change-token': changeToken },
@@ -147,6 +151,6 @@ class Trial {
     const response = await send(this.#api, method, path, body, this.#signal, headers);
     if (response.ok) return response;
     const problem = describeProblem(await response.json().catch(() => null), response.status);
-    throw new CliError(`${method} ${this.#api.url}${path} responded ${response.status}: ${problem}`);
+    throw new ExplainedError(`${method} ${this.#api.url}${path} responded ${response.status}: ${problem}`);
   }
 }

@@ -1,5 +1,5 @@
 import { quantile } from '../../bench/harness/statistics.ts';
-import { table } from '../../local/print.ts';
+import { table } from '../../src/terminal/print.ts';
 
 export type MetricType = 'counter' | 'rate' | 'trend';
 export type Tags = Readonly<Record<string, string>>;

@@ -1,6 +1,6 @@
 import { chmodSync, copyFileSync, existsSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { CliError } from '../cli-error.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { Instance } from '../instance.ts';
 import { nodeCommand, nodeVariables, prepareNode } from './elasticsearch.ts';
 import { classArchive, elasticsearchHome } from './elasticsearch-home.ts';
@@ -17,7 +17,7 @@ export function hasClassArchive(instance: Instance): boolean {
 
 /**
  * Starts a node once so that Java stores its loaded classes (class data sharing). Later nodes start in half the time.
- * Java ignores an archive of another Java version. Throws a CliError if the node does not start.
+ * Java ignores an archive of another Java version. Throws a ExplainedError if the node does not start.
  */
 export async function archiveClasses(instance: Instance, signal?: AbortSignal): Promise<void> {
   const folder = join(instance.engineFolder, name);
@@ -40,7 +40,7 @@ export async function archiveClasses(instance: Instance, signal?: AbortSignal): 
     }
     await node.exited;
     signal?.throwIfAborted();
-    if (!existsSync(draft)) throw new CliError(`Elasticsearch did not start:\n${output.slice(-2_000)}`);
+    if (!existsSync(draft)) throw new ExplainedError(`Elasticsearch did not start:\n${output.slice(-2_000)}`);
     // Create the archive atomically, and readable by the engines' user.
     copyFileSync(draft, copy);
     chmodSync(copy, 0o644);

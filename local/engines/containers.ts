@@ -2,11 +2,11 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseEnv } from 'node:util';
-import { CliError } from '../cli-error.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { type Print, timed } from '../../src/terminal/print.ts';
 import type { Service } from '../endpoints.ts';
 import type { Instance } from '../instance.ts';
 import type { Part } from '../part.ts';
-import { type Print, timed } from '../print.ts';
 import { docker, removeContainers } from './docker.ts';
 import { nodePart, nodeSettings } from './elasticsearch.ts';
 import { rabbitmqConfiguration, rabbitmqParts, rabbitmqPlugins, rabbitmqVariables } from './rabbitmq.ts';
@@ -67,7 +67,7 @@ export const containerParts: Readonly<Record<Engine, (instance: Instance) => Par
   },
 };
 
-/** Pulls missing images of engines that are not external. Throws a CliError if that fails. */
+/** Pulls missing images of engines that are not external. Throws a ExplainedError if that fails. */
 export async function pullImages(
   instance: Instance,
   external: ReadonlySet<Service>,
@@ -92,7 +92,7 @@ export async function removeContainersOf(instance: Instance, data: boolean, prin
     await removeContainers(names);
     if (data) await docker(['volume', 'rm', '--force', ...names]);
   } catch (error) {
-    if (!(error instanceof CliError)) throw error;
+    if (!(error instanceof ExplainedError)) throw error;
     print(`${error.message}\nThese containers and their volumes may remain: ${names.join(', ')}`);
   }
 }

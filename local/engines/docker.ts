@@ -1,9 +1,9 @@
-import { CliError } from '../cli-error.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type CommandOptions, runCommand } from '../run-command.ts';
 
-/** Runs a Docker command and returns its output. Throws a CliError with Docker's message if it fails. */
+/** Runs a Docker command and returns its output. Throws a ExplainedError with Docker's message if it fails. */
 export async function docker(args: readonly string[], options: CommandOptions = {}): Promise<string> {
-  if (Bun.which('docker') === null) throw new CliError('docker was not found on the PATH.');
+  if (Bun.which('docker') === null) throw new ExplainedError('docker was not found on the PATH.');
   const failure = `docker ${args.join(' ')} failed:`;
   return (await runCommand(['docker', ...args], { ...options, failure })).trim();
 }

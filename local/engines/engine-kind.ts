@@ -1,12 +1,12 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { CliError } from '../cli-error.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import type { Print } from '../../src/terminal/print.ts';
+import { program } from '../../src/terminal/program.ts';
 import type { Service } from '../endpoints.ts';
 import { installMissing } from '../install.ts';
 import { type Instance, makeFolder } from '../instance.ts';
-import type { Print } from '../print.ts';
-import { program } from '../program.ts';
 import { type Engine, pullImages } from './containers.ts';
 import { docker } from './docker.ts';
 
@@ -41,7 +41,7 @@ interface ProvideOptions {
 }
 
 /**
- * Pulls images or installs packages for the engines that are not external, and stores the kind. Throws a CliError if
+ * Pulls images or installs packages for the engines that are not external, and stores the kind. Throws a ExplainedError if
  * the requested kind is not possible, or if the instance has data of the other kind.
  */
 export async function provideEngines(
@@ -51,7 +51,7 @@ export async function provideEngines(
   if (engines.every((engine) => external.has(engine))) return;
   const former = readEngineKind(instance);
   if (former !== undefined && wanted !== undefined && former !== wanted) {
-    throw new CliError(
+    throw new ExplainedError(
       `This instance has data from ${former}. To start with ${wanted}, delete the data: ${program} down --purge`,
     );
   }
@@ -62,7 +62,7 @@ export async function provideEngines(
       await requireLocalDocker();
       await pullImages(instance, external, print, signal);
     } catch (error) {
-      if (required !== undefined || !(error instanceof CliError)) throw error;
+      if (required !== undefined || !(error instanceof ExplainedError)) throw error;
       print(`${error.message}\nRunning the engines from packages instead.`);
       kind = 'packages';
     }
@@ -72,15 +72,15 @@ export async function provideEngines(
   writeFileSync(kindFile(instance), kind);
 }
 
-/** Throws a CliError unless Docker responds and its containers can use the network of this machine. */
+/** Throws a ExplainedError unless Docker responds and its containers can use the network of this machine. */
 async function requireLocalDocker(): Promise<void> {
   const format = '{{.Name}} {{.SecurityOptions}}';
   const info = await docker(['info', '--format', format], { timeoutMs: dockerTimeoutMs }).catch(() => {
-    throw new CliError('Docker is not responding. To see why, run: docker info');
+    throw new ExplainedError('Docker is not responding. To see why, run: docker info');
   });
   // Docker in a virtual machine has another host name, and rootless Docker has its own network.
   if (info.startsWith(`${hostname()} `) && !/name=(rootless|userns)/.test(info)) return;
-  throw new CliError(
+  throw new ExplainedError(
     'Docker runs in a virtual machine or in rootless mode, so its containers cannot use the host network.',
   );
 }

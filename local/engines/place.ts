@@ -1,15 +1,15 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { CliError } from '../cli-error.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import type { Print } from '../../src/terminal/print.ts';
+import { program } from '../../src/terminal/program.ts';
 import { type Instance, makeFolder } from '../instance.ts';
-import type { Print } from '../print.ts';
-import { program } from '../program.ts';
 import { readEngineKind } from './engine-kind.ts';
 
 /**
  * Prepares the data of an instance whose folder was moved since its last start: the queues of RabbitMQ know their path,
  * and refuse messages elsewhere. Without its data, Planbase declares them again, and repeats the messages. Throws a
- * CliError if the data was outside of the folder, so that it was not moved.
+ * ExplainedError if the data was outside of the folder, so that it was not moved.
  */
 export function noticeMove(instance: Instance, print: Print): void {
   const { folder, engineFolder } = instance;
@@ -23,7 +23,7 @@ export function noticeMove(instance: Instance, print: Print): void {
   if (former === engineFolder) return;
   const refuse = (where: string) => {
     const otherwise = `Or start over without them: ${program} down --purge`;
-    throw new CliError(
+    throw new ExplainedError(
       `This folder was moved, but its plans were not. They are still in ${where}\n${otherwise}`,
     );
   };

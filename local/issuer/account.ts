@@ -10,16 +10,16 @@ export const developmentClient = 'planbase-dev';
 export const defaultAccount: Account = { subject: 'developer', org: 'example.com' };
 
 /** Somebody who has signed in on the login page. */
-interface Person extends Account {
+interface SignedInUser extends Account {
   /** Whether tokens may have the scope `plans:admin`, with which they are not limited to the organisation. */
   readonly isOperator: boolean;
 }
 
 /** Encodes a person as a string for the provider. */
-export function accountId(person: Person): string {
+export function accountId(person: SignedInUser): string {
   return JSON.stringify(person);
 }
 
-export function readAccount(id: string): Person {
-  return JSON.parse(id) as Person;
+export function readAccount(id: string): SignedInUser {
+  return JSON.parse(id) as SignedInUser;
 }

@@ -2,7 +2,7 @@
 import { expect, setDefaultTimeout, test } from 'bun:test';
 import { mkdirSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../../local/program.ts';
+import { root } from '../../src/terminal/program.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
 

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { CliError } from '../../local/cli-error.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 
 const root = join(import.meta.dir, '..', '..');
 
@@ -19,7 +19,9 @@ export function checkOut(commit: string, env = process.env) {
   const parse = ['git', 'rev-parse', '--verify', '--quiet', '--end-of-options', `${commit}^{commit}`];
   const { success, stdout } = Bun.spawnSync(parse, { cwd: root });
   if (!success)
-    throw new CliError(`Unknown commit: ${commit}. Name a hash, tag, or branch, or run git fetch first.`);
+    throw new ExplainedError(
+      `Unknown commit: ${commit}. Name a hash, tag, or branch, or run git fetch first.`,
+    );
   const hash = stdout.toString().trim();
   const folder = join(root, '.planbase/released', hash);
   if (!existsSync(folder)) {
@@ -30,7 +32,8 @@ export function checkOut(commit: string, env = process.env) {
     if (existsSync(join(root, '.planbase/cache')))
       run(['cp', '-RPl', '.planbase/cache', join(folder, '.planbase/cache')], root);
   }
-  if (!existsSync(join(folder, 'dev'))) throw new CliError(`${commit} has no ./dev. Name a later commit.`);
+  if (!existsSync(join(folder, 'dev')))
+    throw new ExplainedError(`${commit} has no ./dev. Name a later commit.`);
   const dev = (...args: string[]) => run(['./dev', ...args], folder, env);
   // Installs what is missing.
   dev('help');

@@ -2,13 +2,13 @@ import { benches, earlierNames, removedNames } from '../../bench/all.ts';
 import type { Bench, LoneBench, LonePlace } from '../../bench/bench.ts';
 import { ownRoot } from '../../bench/harness/processes.ts';
 import { describeFindings, type Findings, type Pair } from '../../bench/harness/turns.ts';
-import { CliError } from '../../local/cli-error.ts';
 import { toEndpoints } from '../../local/endpoints.ts';
 import { type Environment, type Instance, openInstance, replicasVariable } from '../../local/instance.ts';
-import { onInterrupt, unlessAborted } from '../../local/interrupt.ts';
-import { seconds } from '../../local/print.ts';
 import { fetchToken, type TokenRequest } from '../../local/token.ts';
 import { defineCommand } from '../../src/commands/command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { onInterrupt, unlessAborted } from '../../src/terminal/interrupt.ts';
+import { seconds } from '../../src/terminal/print.ts';
 import { checkOut } from '../../test/upgrade/check-out.ts';
 import { withDevUp, withOwnInstance } from '../own-instance.ts';
 
@@ -51,12 +51,12 @@ export const bench = defineCommand(
     for (const name of chosen) {
       const closest = removedNames.get(name);
       if (closest !== undefined)
-        throw new CliError(`The benchmark ${name} was removed. The closest is ${closest}.`);
+        throw new ExplainedError(`The benchmark ${name} was removed. The closest is ${closest}.`);
     }
     const known = benches.map(({ name }) => name);
     const unknown = [...chosen].filter((name) => !known.includes(name));
     if (unknown.length > 0) {
-      throw new CliError(`Unknown benchmark: ${unknown.join(', ')}. Choose from ${known.join(', ')}.`);
+      throw new ExplainedError(`Unknown benchmark: ${unknown.join(', ')}. Choose from ${known.join(', ')}.`);
     }
     const { against } = values;
     if (against !== undefined) {
@@ -64,7 +64,9 @@ export const bench = defineCommand(
         .filter(({ name, compare }) => !compare && chosen.has(name))
         .map(({ name }) => name);
       if (unable.length > 0)
-        throw new CliError(`--against does not work with ${unable.join(', ')}. Choose from ${comparing}.`);
+        throw new ExplainedError(
+          `--against does not work with ${unable.join(', ')}. Choose from ${comparing}.`,
+        );
     }
     const other = against === undefined ? undefined : { commit: against, root: checkOut(against).folder };
     // Every benchmark measures a Redis without replicas.
@@ -92,7 +94,7 @@ export const bench = defineCommand(
 function parseCount(option: string, text: string): number {
   const count = Number(text);
   if (!Number.isInteger(count) || count < 1)
-    throw new CliError(`${option} must be a whole number, at least 1.`);
+    throw new ExplainedError(`${option} must be a whole number, at least 1.`);
   return count;
 }
 

@@ -1,17 +1,17 @@
 import { randomInt } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { userPath } from '../../cli/user-path.ts';
-import { CliError } from '../../local/cli-error.ts';
 import { tryConnect } from '../../local/control.ts';
 import { toEndpoints } from '../../local/endpoints.ts';
 import { openInstance, replicasVariable } from '../../local/instance.ts';
-import { onInterrupt, unlessAborted } from '../../local/interrupt.ts';
 import { makeParts } from '../../local/parts.ts';
-import { type Print, seconds } from '../../local/print.ts';
 import { withRoleVariables } from '../../local/role-variables.ts';
 import { startInstance } from '../../local/start.ts';
 import { stopInstance } from '../../local/stop.ts';
 import { defineCommand } from '../../src/commands/command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { onInterrupt, unlessAborted } from '../../src/terminal/interrupt.ts';
+import { type Print, seconds } from '../../src/terminal/print.ts';
 import { openNetwork } from '../chaos/network.ts';
 import { isClean, reportText, scheduleTable } from '../chaos/report.ts';
 import { runChaos } from '../chaos/run.ts';
@@ -50,17 +50,18 @@ export const chaos = defineCommand(
     const seed = values.seed === undefined ? randomInt(maxNewSeed) : Number(values.seed || Number.NaN);
     const minutes = Number(values.minutes);
     if (!Number.isSafeInteger(seed) || seed < 0)
-      throw new CliError('--seed must be a whole number, at least 0.');
-    if (!(minutes >= 1 && minutes <= 1_440)) throw new CliError('--minutes must be a number from 1 to 1440.');
+      throw new ExplainedError('--seed must be a whole number, at least 0.');
+    if (!(minutes >= 1 && minutes <= 1_440))
+      throw new ExplainedError('--minutes must be a number from 1 to 1440.');
 
     if (values.replicas && values['empty-redis'])
-      throw new CliError(
+      throw new ExplainedError(
         '--replicas cannot be combined with --empty-redis, because replicas keep Redis from ever being empty.',
       );
     const env = { ...given, [replicasVariable]: values.replicas ? '1' : '' };
     const instance = openInstance('test', env);
     if ((await tryConnect(instance.name)) !== undefined) {
-      throw new CliError(
+      throw new ExplainedError(
         'The test instance is in use by ./dev test, ./dev bench or another ./dev chaos. Try again later.',
       );
     }

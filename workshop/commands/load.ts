@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { userPath } from '../../cli/user-path.ts';
-import { CliError } from '../../local/cli-error.ts';
 import { toEndpoints } from '../../local/endpoints.ts';
 import { chooseInstance } from '../../local/instance.ts';
-import { onInterrupt } from '../../local/interrupt.ts';
 import { defaultTokenRequest, fetchToken } from '../../local/token.ts';
 import { defineCommand } from '../../src/commands/command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { runLoad } from '../load/run.ts';
 import { reportFolder } from '../reports.ts';
 
@@ -43,10 +43,10 @@ export const load = defineCommand(
   async ({ values, operands, env }) => {
     const instance = chooseInstance(env);
     const [script] = operands;
-    if (script === undefined || operands.length > 1) throw new CliError('Specify one load script.');
+    if (script === undefined || operands.length > 1) throw new ExplainedError('Specify one load script.');
     const { duration, org, plans, rate, token, url, vus } = values;
-    if (values.fault && duration === undefined) throw new CliError('--fault requires --duration.');
-    if (values.fault && url !== undefined) throw new CliError('--fault cannot be combined with --url.');
+    if (values.fault && duration === undefined) throw new ExplainedError('--fault requires --duration.');
+    if (values.fault && url !== undefined) throw new ExplainedError('--fault cannot be combined with --url.');
     const signal = onInterrupt();
     const api = {
       url: (url ?? toEndpoints(instance, env).apiUrl).replace(/\/$/, ''),

@@ -1,6 +1,6 @@
 import { chooseInstance } from '../../local/instance.ts';
-import { onInterrupt, untilAborted } from '../../local/interrupt.ts';
 import { defineCommand } from '../../src/commands/command.ts';
+import { onInterrupt, untilAborted } from '../../src/terminal/interrupt.ts';
 
 export const page = defineCommand(
   'page',

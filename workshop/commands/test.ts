@@ -1,9 +1,9 @@
 import { rmSync } from 'node:fs';
-import { CliError } from '../../local/cli-error.ts';
 import { testElasticsearchVariable } from '../../local/endpoints.ts';
 import { nodeCountVariable, openInstance } from '../../local/instance.ts';
-import { onInterrupt } from '../../local/interrupt.ts';
 import { defineCommand } from '../../src/commands/command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { screenshotFolder } from '../reports.ts';
 import { browserSuites, type Chosen, chooseSuites, hasLong } from '../suites/choose.ts';
 import { listChosen, summarise } from '../suites/summary.ts';
@@ -130,25 +130,27 @@ export const test = defineCommand(
 
 function toEngineSet(name: string): EngineSet {
   const set = engineSets.find((each) => each === name);
-  if (set === undefined) throw new CliError(`--engines must be ${engineSets.join(' or ')}, not ${name}`);
+  if (set === undefined)
+    throw new ExplainedError(`--engines must be ${engineSets.join(' or ')}, not ${name}`);
   return set;
 }
 
 /** Returns the address without a final slash, so that paths can be appended. */
 function toUrl(address: string): string {
   const isValid = /^https?:\/\/[^,?#]+$/.test(address) && URL.canParse(address);
-  if (!isValid) throw new CliError('--elasticsearch must be one URL, such as http://127.0.0.1:9200');
+  if (!isValid) throw new ExplainedError('--elasticsearch must be one URL, such as http://127.0.0.1:9200');
   return address.replace(/\/+$/, '');
 }
 
 /** Returns a whole number below 2³¹. */
 function toSeed(seed: string): string {
-  if (!/^\d{1,9}$/.test(seed)) throw new CliError(`--seed must be a number of at most 9 digits, not ${seed}`);
+  if (!/^\d{1,9}$/.test(seed))
+    throw new ExplainedError(`--seed must be a number of at most 9 digits, not ${seed}`);
   return seed;
 }
 
 /** Converts minutes from now to a time of `performance.now()`. */
 function toMs(minutes: string): number {
-  if (!/^\d{1,4}$/.test(minutes)) throw new CliError(`--minutes must be a number, not ${minutes}`);
+  if (!/^\d{1,4}$/.test(minutes)) throw new ExplainedError(`--minutes must be a number, not ${minutes}`);
   return performance.now() + Number(minutes) * 60_000;
 }

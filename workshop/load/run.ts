@@ -2,11 +2,11 @@ import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:
 import { dirname, join } from 'node:path';
 import { milliseconds } from '../../load/runner/durations.ts';
 import type { Api } from '../../local/api.ts';
-import { CliError } from '../../local/cli-error.ts';
 import { type Control, connect } from '../../local/control.ts';
 import type { Instance } from '../../local/instance.ts';
-import { unlessAborted } from '../../local/interrupt.ts';
-import { seconds } from '../../local/print.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { unlessAborted } from '../../src/terminal/interrupt.ts';
+import { seconds } from '../../src/terminal/print.ts';
 import { type Compared, comparePlans } from '../journal/plans.ts';
 import { Acknowledged, deletePlans } from './acknowledged.ts';
 import { type CpuUse, startCpuMeter } from './cpu-meter.ts';
@@ -74,7 +74,7 @@ export async function runLoad(
     await faultEnded;
     if (!existsSync(points)) {
       signal.throwIfAborted();
-      throw new CliError(`The script failed before it sent any load (exit code ${code}).`);
+      throw new ExplainedError(`The script failed before it sent any load (exit code ${code}).`);
     }
     const collector = new Collector();
     for await (const point of readPoints(points)) {
@@ -114,7 +114,7 @@ function scriptPath({ root }: Instance, name: string): string {
     .flatMap((file) => (file.endsWith('.ts') ? file.slice(0, -3) : []))
     .sort();
   if (names.includes(name)) return join(folder, `${name}.ts`);
-  throw new CliError(`Unknown load script: ${name}. Choose from ${names.join(', ')}.`);
+  throw new ExplainedError(`Unknown load script: ${name}. Choose from ${names.join(', ')}.`);
 }
 
 function chooseRunner({ root }: Instance): { readonly name: string; readonly command: readonly string[] } {

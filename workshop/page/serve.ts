@@ -1,7 +1,7 @@
 import { publishExamples } from '../../cli/publish/from-examples.ts';
 import { makePage } from '../../cli/publish/page-files.ts';
-import { CliError } from '../../local/cli-error.ts';
 import { defaultAccount } from '../../local/issuer/account.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { openFolder } from '../../src/published/folder.ts';
 import { filesPolicy } from '../../src/routes/docs/page.ts';
 
@@ -33,7 +33,7 @@ const toNotice = (text: string, status: number) =>
 
 /**
  * Serves a build of the page twice: at `/` as a published folder of the example plans, and at `/explore` in front of an
- * API, which gets all other requests. `show` replaces the build, and reloads the open tabs. Throws a CliError if the port
+ * API, which gets all other requests. `show` replaces the build, and reloads the open tabs. Throws a ExplainedError if the port
  * is taken.
  */
 export async function servePage(port: number, apiUrl: string, first: Built) {
@@ -94,7 +94,7 @@ export async function servePage(port: number, apiUrl: string, first: Built) {
       stop: () => void server.stop(true),
     };
   } catch (cause) {
-    throw new CliError(
+    throw new ExplainedError(
       `Cannot serve on port ${port}. Stop the program that uses it, or set PLANBASE_PORT_BASE.`,
       { cause },
     );

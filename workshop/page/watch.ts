@@ -1,6 +1,6 @@
 import { watch } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../../local/program.ts';
+import { root } from '../../src/terminal/program.ts';
 import { build, describeFailure } from '../../src/web/build.ts';
 import type { Built } from './serve.ts';
 

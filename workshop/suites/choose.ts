@@ -1,5 +1,5 @@
 import { Glob } from 'bun';
-import { CliError } from '../../local/cli-error.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type Suite, suites } from '../suites.ts';
 
 /** A suite and the files to run. */
@@ -26,7 +26,7 @@ export type Scope = 'default' | 'ci' | 'all';
 export const browserSuites = ['docs', 'explorer'];
 
 /**
- * Chooses suites by operands, which are names of suites or test files, or else by the scope. Throws a CliError for an
+ * Chooses suites by operands, which are names of suites or test files, or else by the scope. Throws a ExplainedError for an
  * unknown operand.
  *
  * @param root folder of the project
@@ -62,7 +62,7 @@ export function chooseSuites(operands: readonly string[], scope: Scope, root: st
   const unknown = wanted.filter((operand) => !known.has(operand));
   if (unknown.length > 0) {
     const names = suites.map((suite) => suite.name).join(', ');
-    throw new CliError(`${unknown.join(', ')} is neither a suite nor a test file. Suites: ${names}.`);
+    throw new ExplainedError(`${unknown.join(', ')} is neither a suite nor a test file. Suites: ${names}.`);
   }
   return chosen;
 }

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CliError } from '../../local/cli-error.ts';
 import { installPrograms } from '../../local/install.ts';
 import type { Environment, Instance } from '../../local/instance.ts';
-import { seconds } from '../../local/print.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { seconds } from '../../src/terminal/print.ts';
 import { withOwnInstance } from '../own-instance.ts';
 import { reportFolder } from '../reports.ts';
 import type { Lane } from '../suites.ts';
@@ -45,7 +45,7 @@ export async function runOnEngines(
   try {
     variables = await newerEngines(engines, env['PATH']).provide({ instance, signal, print: console.log });
   } catch (error) {
-    if (!(error instanceof CliError) && !signal.aborted) throw error;
+    if (!(error instanceof ExplainedError) && !signal.aborted) throw error;
     console.error(error instanceof Error ? error.message : error);
     return chosen.map((each) => [each, notRun('its engines are not installed')]);
   }
@@ -95,7 +95,7 @@ export async function runLanes(chosen: readonly Chosen[], testRun: TestRun): Pro
       await run('alone');
       return results.some(([{ suite }, { failed }]) => suite.needsEngines && failed > 0);
     }).catch((error: unknown) => {
-      if (!(error instanceof CliError)) throw error;
+      if (!(error instanceof ExplainedError)) throw error;
       console.error(error.message);
       const left = needInstance.filter((each) => !results.some(([done]) => done === each));
       results.push(...left.map((each) => [each, notRun('the test instance did not start or stop')] as const));
@@ -150,7 +150,7 @@ async function runWithTools(
       Object.assign(found, await tool.provide({ instance, signal, print: (text) => console.log(text) }));
     }
   } catch (error) {
-    if (!(error instanceof CliError) && !signal.aborted) throw error;
+    if (!(error instanceof ExplainedError) && !signal.aborted) throw error;
     console.error(error instanceof Error ? error.message : error);
     return notRun('what it needs is not installed');
   }

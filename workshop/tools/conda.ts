@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { CliError } from '../../local/cli-error.ts';
 import { runCommand } from '../../local/run-command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { cachedTool, type Tool } from './tool.ts';
 
 export const hasMicromamba = (): boolean => Bun.which('micromamba') !== null;
@@ -15,7 +15,9 @@ export function condaPackages(name: string, variable: string): Tool {
     path: 'packages',
     async fill(folder, { signal }) {
       if (!hasMicromamba()) {
-        throw new CliError(`The packages of ${name} come from conda-forge. Put micromamba on the PATH.`);
+        throw new ExplainedError(
+          `The packages of ${name} come from conda-forge. Put micromamba on the PATH.`,
+        );
       }
       const prefix = join(folder, 'packages');
       await runCommand(['micromamba', 'create', '--yes', '--quiet', '--prefix', prefix, '--file', file], {

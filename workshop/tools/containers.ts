@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { CliError } from '../../local/cli-error.ts';
 import { installPrograms } from '../../local/install.ts';
 import { runCommand } from '../../local/run-command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { cachedTool } from './tool.ts';
 
 /** Debian release with Docker 26, RabbitMQ 4 and Redis 8; the machine's own release may be older. */
@@ -55,6 +55,6 @@ async function findMirror(signal: AbortSignal): Promise<string> {
   const format = ['--format', '$(ORIGIN) $(REPO_URI)', 'Created-By: Packages'];
   const listed = await runCommand(['apt-get', 'indextargets', ...format], { signal });
   const [, uri] = /^Debian (\S+\/debian\/?)$/m.exec(listed) ?? [];
-  if (uri === undefined) throw new CliError('This machine has no mirror of Debian in its apt sources.');
+  if (uri === undefined) throw new ExplainedError('This machine has no mirror of Debian in its apt sources.');
   return uri;
 }

@@ -1,9 +1,9 @@
 import { chmodSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { CliError } from '../../local/cli-error.ts';
 import { installPackages } from '../../local/install.ts';
 import type { Environment } from '../../local/instance.ts';
 import { runCommand } from '../../local/run-command.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { cachedTool } from './tool.ts';
 
 const moduleFolder = join(import.meta.dir, 'go');
@@ -44,7 +44,7 @@ export const oasdiff = cachedTool({
 async function downloadGo(env: Environment, signal: AbortSignal): Promise<string> {
   const toolchain = toolchains[process.arch];
   if (process.platform !== 'linux' || toolchain === undefined) {
-    throw new CliError(
+    throw new ExplainedError(
       `oasdiff is built on Linux on x64 or arm64, not on ${process.platform} on ${process.arch}.`,
     );
   }
@@ -53,7 +53,7 @@ async function downloadGo(env: Environment, signal: AbortSignal): Promise<string
   const output = await runCommand(['go', 'mod', 'download', '-json', module], { cwd: '/', env, signal });
   // By `go help mod download`.
   const { Dir: folder, Sum: sum } = JSON.parse(output) as { Dir: string; Sum: string };
-  if (sum !== toolchain.sum) throw new CliError(`${module} is ${sum}, which is not ${toolchain.sum}.`);
+  if (sum !== toolchain.sum) throw new ExplainedError(`${module} is ${sum}, which is not ${toolchain.sum}.`);
   // Files of modules are not executable.
   const tools = join(folder, 'pkg', 'tool', `linux_${toolchain.arch}`);
   for (const path of readdirSync(tools).map((name) => join(tools, name))) chmodSync(path, 0o755);

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Instance, makeFolder } from '../../local/instance.ts';
-import { withLock } from '../../local/lock.ts';
-import { type Print, timed } from '../../local/print.ts';
+import { withLock } from '../../src/terminal/lock.ts';
+import { type Print, timed } from '../../src/terminal/print.ts';
 
 /** A tool for test suites that is not an npm package. */
 export interface Tool {

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 
 /** Folder of the checkout, or of the installed npm package. */
-export const root = dirname(import.meta.dir);
+export const root = join(import.meta.dir, '..', '..');
 
 /** Whether the settings name all engines and the API, as in docs/production.md, so that there is no instance to run. */
 export const isProduction = process.env['PLANBASE_INSTANCE'] === 'none';

@@ -1,7 +1,7 @@
 import { constants, Database, SQLiteError } from 'bun:sqlite';
 import { mkdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { CliError } from './cli-error.ts';
+import { ExplainedError } from '../lib/explained-error.ts';
 import { program } from './program.ts';
 
 /** Others hold a lock only briefly, unless they install something. */
@@ -54,7 +54,9 @@ function tryAcquire(file: string): Database | undefined {
     if (!(cause instanceof SQLiteError)) throw cause;
     if (!cause.code?.startsWith('SQLITE_BUSY')) {
       database?.close();
-      throw new CliError(`Cannot write to ${file}: ${cause.message}. Check the permissions.`, { cause });
+      throw new ExplainedError(`Cannot write to ${file}: ${cause.message}. Check the permissions.`, {
+        cause,
+      });
     }
   }
   database?.close();

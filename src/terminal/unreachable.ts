@@ -1,8 +1,5 @@
-import { ExplainedError } from '../src/lib/explained-error.ts';
+import { ExplainedError } from '../lib/explained-error.ts';
 import { isProduction, program } from './program.ts';
-
-/** Commands print its message without a stack. */
-export { ExplainedError as CliError };
 
 /** Handles a rejection of `fetch`. */
 export function throwUnreachable(what: string, cause: unknown): never {
