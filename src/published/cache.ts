@@ -1,10 +1,10 @@
 /**
  * What a reader keeps of one edition. Values that refer to each other, such as a state's counties and the plans they
- * share, are on one shelf and leave together. So whatever leaves is really freed.
+ * share, are in one group and are evicted together, so that an eviction really frees their memory.
  */
 import { canShareDownloads } from './runtime.ts';
 
-interface Shelf {
+interface Group {
   readonly values: Map<string, Promise<unknown>>;
   bytes: number;
 }
@@ -13,56 +13,56 @@ interface Shelf {
 export type Load<Value> = (count: (bytes: number) => void) => Promise<Value>;
 
 /** Returns the value of a key, which determines its type. A failure is not kept. */
-export type Once = <Value>(shelf: string, key: string, load: Load<Value>) => Promise<Value>;
+export type Once = <Value>(group: string, key: string, load: Load<Value>) => Promise<Value>;
 
 export class Cache {
   /** The least recently used comes first. */
-  readonly #shelves = new Map<string, Shelf>();
+  readonly #groups = new Map<string, Group>();
 
-  /** Returns the access for one answer, which keeps the shelves that it has used even if they leave the cache. */
+  /** Returns the access for one answer, which keeps the groups that it has used even if they leave the cache. */
   borrow(): Once {
-    const borrowed = new Map<string, { readonly shelf: Shelf; readonly loading: Shelf['values'] }>();
+    const borrowed = new Map<string, { readonly group: Group; readonly loading: Group['values'] }>();
     return <Value>(name: string, key: string, load: Load<Value>) => {
       let held = borrowed.get(name);
       if (held === undefined) {
-        const shelf = this.#use(name);
-        held = { shelf, loading: canShareDownloads ? shelf.values : new Map() };
+        const group = this.#use(name);
+        held = { group, loading: canShareDownloads ? group.values : new Map() };
         borrowed.set(name, held);
       }
-      const { shelf, loading } = held;
-      const known = loading.get(key) ?? shelf.values.get(key);
+      const { group, loading } = held;
+      const known = loading.get(key) ?? group.values.get(key);
       if (known !== undefined) return known as Promise<Value>;
       const value = load((bytes) => {
-        shelf.bytes += bytes;
+        group.bytes += bytes;
       });
       loading.set(key, value);
       value.then(
-        () => shelf.values.set(key, value),
+        () => group.values.set(key, value),
         () => loading.delete(key),
       );
       return value;
     };
   }
 
-  /** Keeps the most recently used shelves that fit. */
+  /** Keeps the most recently used groups that fit. */
   trim(maxBytes: number): void {
     let total = 0;
-    for (const [name, { bytes }] of this.#shelves) {
+    for (const [name, { bytes }] of this.#groups) {
       // One that can never fit must not push out the others.
-      if (bytes > maxBytes) this.#shelves.delete(name);
+      if (bytes > maxBytes) this.#groups.delete(name);
       else total += bytes;
     }
-    for (const [name, { bytes }] of this.#shelves) {
+    for (const [name, { bytes }] of this.#groups) {
       if (total <= maxBytes) return;
-      this.#shelves.delete(name);
+      this.#groups.delete(name);
       total -= bytes;
     }
   }
 
-  #use(name: string): Shelf {
-    const shelf = this.#shelves.get(name) ?? { values: new Map(), bytes: 0 };
-    this.#shelves.delete(name);
-    this.#shelves.set(name, shelf);
-    return shelf;
+  #use(name: string): Group {
+    const group = this.#groups.get(name) ?? { values: new Map(), bytes: 0 };
+    this.#groups.delete(name);
+    this.#groups.set(name, group);
+    return group;
   }
 }

@@ -47,7 +47,7 @@ export class PublishedMarkets implements Markets {
     const market = this.#find(stateOfCounty(county), planYear);
     const name = market && (await this.#index(market)).counties[county];
     if (market === undefined || name === undefined) return [];
-    return await this.#once(toShelf(market), `cards ${county}`, async (count) => {
+    return await this.#once(toCacheGroup(market), `cards ${county}`, async (count) => {
       const file = await this.#countyFile(market, name);
       const rates = file.rates.map((list) => list.map((each) => toRatesIn(county, each)));
       const groups = file.groups.map(async (group) => {
@@ -70,7 +70,7 @@ export class PublishedMarkets implements Markets {
   async declaration(state: string, planYear: number) {
     const market = this.#find(state, planYear);
     if (market === undefined) return checkAgainst({}, planYear, () => false);
-    return await this.#once(toShelf(market), 'declaration', async () => {
+    return await this.#once(toCacheGroup(market), 'declaration', async () => {
       const index = await this.#index(market);
       const sold = new Set(index.soldPlans);
       return checkAgainst(index, planYear, (objectId) => sold.has(objectId));
@@ -160,26 +160,26 @@ export class PublishedMarkets implements Markets {
   }
 
   #index(market: MarketEntry) {
-    return this.#read(toShelf(market), market.index);
+    return this.#read(toCacheGroup(market), market.index);
   }
 
   async #planList(market: MarketEntry): Promise<PlanList> {
-    return await this.#read(toShelf(market), (await this.#index(market)).plans);
+    return await this.#read(toCacheGroup(market), (await this.#index(market)).plans);
   }
 
   async #drugLists(state: string, county: string, planYear: number): Promise<ListsByPlan> {
     const market = this.#find(state, planYear);
     const name = market?.drugLists;
     if (market === undefined || name === undefined) return new Map();
-    return await this.#once(toShelf(market), `drug-lists ${county}`, async (count) => {
+    return await this.#once(toCacheGroup(market), `drug-lists ${county}`, async (count) => {
       const [index, cards] = await Promise.all([
-        this.#read(toShelf(market), name),
+        this.#read(toCacheGroup(market), name),
         this.cards(county, planYear),
       ]);
       const issuerIds = new Set(cards.map(({ plan }) => parsePlanId(toPlanId(plan))?.issuerId));
       const opened = Object.entries(index)
         .filter(([issuerId]) => issuerIds.has(issuerId))
-        .map(([, file]) => this.#open(toShelf(market), file, openLists));
+        .map(([, file]) => this.#open(toCacheGroup(market), file, openLists));
       const lists = new Map((await Promise.all(opened)).flatMap((each) => [...each]));
       count(lists.size * memory.mapEntry);
       return lists;
@@ -188,7 +188,7 @@ export class PublishedMarkets implements Markets {
 
   /** Counties that share a file also share its tables of rates by age. */
   #countyFile(market: MarketEntry, name: FileName<CountyFile>) {
-    return this.#once(toShelf(market), `rates ${name}`, async (count) => {
+    return this.#once(toCacheGroup(market), `rates ${name}`, async (count) => {
       const file = await this.folder.read(name);
       count(weighRates(file));
       return { groups: file.groups, rates: file.rates.map((list) => toRates(list.map(toPremium))) };
@@ -196,7 +196,7 @@ export class PublishedMarkets implements Markets {
   }
 
   #termCards(market: MarketEntry, name: FileName<PackedTerms>) {
-    return this.#once(toShelf(market), `terms ${name}`, async (count) => {
+    return this.#once(toCacheGroup(market), `terms ${name}`, async (count) => {
       const packed = await this.folder.read(name);
       count(weighTerms(packed));
       return toPlanCards(packed);
@@ -204,7 +204,7 @@ export class PublishedMarkets implements Markets {
   }
 
   #variantCards(market: MarketEntry, name: FileName<PackedPlans>, variant: string) {
-    return this.#once(toShelf(market), `plans ${name} ${variant}`, async (count) => {
+    return this.#once(toCacheGroup(market), `plans ${name} ${variant}`, async (count) => {
       const cards = unpackPlans(await this.folder.read(name))
         .map(toPlanCard)
         .filter(({ kind }) => (kind.variant ?? '01') === variant);
@@ -225,25 +225,25 @@ export class PublishedMarkets implements Markets {
     });
   }
 
-  #read<Content>(shelf: string, name: FileName<Content>): Promise<Content> {
-    return this.#open(shelf, name, keep, 'file');
+  #read<Content>(group: string, name: FileName<Content>): Promise<Content> {
+    return this.#open(group, name, keep, 'file');
   }
 
   /** Keeps what `open` makes of a file, which must be no larger than a few copies of it. */
   #open<Content, Value>(
-    shelf: string,
+    group: string,
     name: FileName<Content>,
     open: (content: Content) => Value,
     use = 'opened',
   ): Promise<Value> {
-    return this.#once(shelf, `${use} ${name}`, async (count) =>
+    return this.#once(group, `${use} ${name}`, async (count) =>
       open(await this.folder.read(name, (size) => count(size * memory.fileByte))),
     );
   }
 }
 
-/** Any other file has a shelf of its own. */
-const toShelf = ({ state, planYear }: MarketEntry) => `${state} ${planYear}`;
+/** The cache group of a market. Any other file is a group of its own. */
+const toCacheGroup = ({ state, planYear }: MarketEntry) => `${state} ${planYear}`;
 
 const noCatalog = toCatalog();
 

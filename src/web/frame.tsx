@@ -62,9 +62,9 @@ export function Header({ query, isShopping, onSignIn }: Frame) {
   );
 }
 
-function NewQuote(given: { readonly query: Query; readonly class: string }) {
+function NewQuote(props: { readonly query: Query; readonly class: string }) {
   return (
-    <a class={given.class} href={toHref({}, keepLanguage(given.query))} data-starts-over>
+    <a class={props.class} href={toHref({}, keepLanguage(props.query))} data-starts-over>
       {t('New quote')}
     </a>
   );
@@ -125,10 +125,10 @@ export function Footer({ query, isShopping, onSignIn }: Frame) {
   );
 }
 
-function SignInButton(given: { readonly class: string; readonly onClick: (() => void) | undefined }) {
-  if (given.onClick === undefined) return null;
+function SignInButton(props: { readonly class: string; readonly onClick: (() => void) | undefined }) {
+  if (props.onClick === undefined) return null;
   return (
-    <button class={`chip ${given.class}`} type="button" onClick={given.onClick}>
+    <button class={`chip ${props.class}`} type="button" onClick={props.onClick}>
       {t('Sign in')}
     </button>
   );

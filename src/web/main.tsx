@@ -18,8 +18,8 @@ import { OutLink } from './ui/parts.tsx';
 import type { ViewComponent } from './ui/view-components.ts';
 import { findSection, findView, maySee, views } from './views.ts';
 
-function App(given: { readonly failure: string | undefined }) {
-  const [failure, setFailure] = useState(given.failure);
+function App(props: { readonly failure: string | undefined }) {
+  const [failure, setFailure] = useState(props.failure);
   const startSignIn = () => signIn().catch((error) => setFailure(String(error)));
   const query = useQuery();
   const visitor = readVisitor();
@@ -83,12 +83,12 @@ function View({ query }: { readonly query: Query }) {
   );
 }
 
-function LoadedView(given: { readonly script: keyof typeof scripts; readonly query: Query }) {
+function LoadedView(props: { readonly script: keyof typeof scripts; readonly query: Query }) {
   const show = ({ components }: { readonly components: Readonly<Record<string, ViewComponent>> }) => {
-    const Component = components[findView(given.query)];
-    return Component && <Component query={given.query} />;
+    const Component = components[findView(props.query)];
+    return Component && <Component query={props.query} />;
   };
-  return <OnDemand<Parameters<typeof show>[0]> load={scripts[given.script]}>{show}</OnDemand>;
+  return <OnDemand<Parameters<typeof show>[0]> load={scripts[props.script]}>{show}</OnDemand>;
 }
 
 function Unavailable({ needsServer }: { readonly needsServer: boolean }) {

@@ -195,7 +195,7 @@ describe('memory', () => {
     expect([await price(), host.requests.length > 0]).toEqual([400, isDownloaded]);
   });
 
-  test('the least recently used shelf leaves, and one that is too large pushes out no other', async () => {
+  test('the least recently used group leaves, and one that is too large pushes out no other', async () => {
     const cache = new Cache();
     const loaded: string[] = [];
     for (const name of 'abacXacb') {

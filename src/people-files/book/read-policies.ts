@@ -4,7 +4,7 @@ import { splitVariant } from '../../plan/id.ts';
 import type { QuotePerson } from '../../plan/types.ts';
 import { readWhole } from '../../sheets/cells.ts';
 import { Row } from '../../sheets/row.ts';
-import type { CensusRow, Person } from '../census/census-row.ts';
+import type { CensusRow, ListedPerson } from '../census/census-row.ts';
 import { findDeparture, readElection } from '../census/eligibility.ts';
 import type { Family } from '../census/families.ts';
 import { readHome } from '../census/offer-cells.ts';
@@ -95,7 +95,7 @@ function readPlan(rows: Rows): string {
 }
 
 /** Whoever waives still counts toward the household's size. */
-function toQuoted({ relationship, ...person }: Person, hasWaived: boolean): QuotePerson {
+function toQuoted({ relationship, ...person }: ListedPerson, hasWaived: boolean): QuotePerson {
   return { ...person, ...(relationship && { relationship }), ...(hasWaived && { needsCoverage: false }) };
 }
 
@@ -114,7 +114,7 @@ function readPeople({ row: head, dependents }: Family) {
         'does not fit the people who are listed: say for each person whether they are covered',
       );
     const role = members.length > 1 && relationship === 'self' ? undefined : relationship;
-    const describe = (people: Person[], prefix: string, hasWaived: boolean) => {
+    const describe = (people: ListedPerson[], prefix: string, hasWaived: boolean) => {
       const named = readMembers(row, prefix, people.length, head);
       return people.map((each, at) => ({
         row,

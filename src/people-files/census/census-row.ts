@@ -17,13 +17,13 @@ import {
 } from './values.ts';
 import { refusals } from './vocabulary/topics.ts';
 
-export interface Person {
+export interface ListedPerson {
   readonly age: number;
   readonly relationship: Relationship | undefined;
   readonly usesTobacco?: boolean;
 }
 
-export type Member = Person & { readonly relationship: Relationship };
+export type Member = ListedPerson & { readonly relationship: Relationship };
 
 /** Beyond these, a date is more likely mistyped or in the wrong century. */
 const plausibleAges = { self: [14, 99], spouse: [14, 99], dependent: [0, 75], client: [0, 99] } as const;
@@ -159,7 +159,7 @@ export class CensusRow {
   }
 
   /** In a client list, one cell may have the ages of a whole household. Their relationships are then unknown. */
-  readMembers(relationship: Relationship | undefined): Person[] {
+  readMembers(relationship: Relationship | undefined): ListedPerson[] {
     return this.#readPeople(this.#toPrefix(relationship ?? 'self'), relationship, true);
   }
 
@@ -214,7 +214,7 @@ export class CensusRow {
     prefix: string,
     relationship: Role,
     withTobacco: boolean,
-  ): (Person & { readonly relationship: Role })[] {
+  ): (ListedPerson & { readonly relationship: Role })[] {
     const [birth, stated] = [`${prefix}birth`, `${prefix}age`];
     if (!this.cells.has(birth) && !this.cells.has(stated)) {
       const known = ['name', 'firstName'].find((column) => this.cells.has(prefix + column)) ?? 'coverage';

@@ -5,7 +5,7 @@ import { fromCents, toCents } from '../../plan/money.ts';
 import type { GroupQuoteItem } from '../../plan/types.ts';
 import { listLines, type Report } from './report.ts';
 
-export interface Conclusion {
+export interface QuoteSummary {
   readonly title: string;
   readonly text: string | undefined;
 }
@@ -14,11 +14,11 @@ export interface Conclusion {
 export function concludeQuote(
   report: Report,
   plans: readonly GroupQuoteItem[] = report.quote.items ?? [],
-): Conclusion {
+): QuoteSummary {
   return report.quote.kind === 'ichra' ? concludeIchra(report) : concludePlans(report, plans);
 }
 
-function concludePlans({ quote }: Report, plans: readonly GroupQuoteItem[]): Conclusion {
+function concludePlans({ quote }: Report, plans: readonly GroupQuoteItem[]): QuoteSummary {
   const [lowest] = plans;
   if (lowest === undefined) {
     const title = quote.assumptions.some(({ code }) => code === 'no-small-group-plans')
@@ -36,7 +36,7 @@ function concludePlans({ quote }: Report, plans: readonly GroupQuoteItem[]): Con
   };
 }
 
-function concludeIchra(report: Report): Conclusion {
+function concludeIchra(report: Report): QuoteSummary {
   const { affordableTotal, minimumAllowance } = report.quote;
   if (minimumAllowance === undefined) return { title: 'Nobody could be tested.', text: undefined };
   const tested = listLines(report).flatMap(({ result }) =>

@@ -4,7 +4,7 @@ import type { PlanSource } from '../../plan/types.ts';
 import { getOrAdd } from '../cms/values.ts';
 import type { MarketName } from '../declarations.ts';
 import { compareValues, type Outcome } from './compare-values.ts';
-import type { Landscape, Offer } from './landscape.ts';
+import type { Landscape, LandscapePlan } from './landscape.ts';
 import type { QuotedPlan, QuotedPlans } from './quoted-plans.ts';
 
 /** A `listing` says that a plan is sold in a county. A `limit` is a deductible or an out-of-pocket maximum. */
@@ -34,7 +34,7 @@ export class MarketComparison {
   readonly #quoted: QuotedPlans;
   readonly #isExtract: boolean;
   /** A plan has the same rates in all counties of a rating area, so it is priced once for them. */
-  readonly #priced = new Map<Offer, { readonly rates: unknown; readonly outcome: Outcome }>();
+  readonly #priced = new Map<LandscapePlan, { readonly rates: unknown; readonly outcome: Outcome }>();
 
   /** @param isExtract whether plans may be absent from the market */
   constructor(market: MarketName, quoted: QuotedPlans, landscapes: readonly Landscape[], isExtract: boolean) {
@@ -67,7 +67,7 @@ export class MarketComparison {
     }
   }
 
-  #compareRow(landscape: Landscape, offer: Offer, county: string, row: number | undefined): void {
+  #compareRow(landscape: Landscape, offer: LandscapePlan, county: string, row: number | undefined): void {
     const add = (kind: ValueKind, values: number, text: string) =>
       this.#addDifference(offer, county, kind, values, `${text} (${landscape.name}, row ${row})`);
     const plan = this.#quoted.plans.get(offer.id);
@@ -115,7 +115,7 @@ export class MarketComparison {
   }
 
   #addDifference(
-    { id, name, issuer }: Pick<Offer, 'id' | 'name' | 'issuer'>,
+    { id, name, issuer }: Pick<LandscapePlan, 'id' | 'name' | 'issuer'>,
     county: string,
     kind: ValueKind | 'extra',
     values: number,
@@ -139,14 +139,14 @@ export class MarketComparison {
 }
 
 const isOfMarket = (
-  { id, isDental, planYear }: Offer,
+  { id, isDental, planYear }: LandscapePlan,
   market: MarketName,
   { others }: QuotedPlans,
 ): boolean => !isDental && !others.has(id) && (planYear ?? market.planYear) === market.planYear;
 
 /** Whether a file has any plan of a market. The files of dental and small-group plans have the same columns, but none. */
 export function listsMarket({ states }: Landscape, market: MarketName, quoted: QuotedPlans): boolean {
-  const isKnown = (offer: Offer) => isOfMarket(offer, market, quoted) && quoted.plans.has(offer.id);
+  const isKnown = (offer: LandscapePlan) => isOfMarket(offer, market, quoted) && quoted.plans.has(offer.id);
   return [...(states.get(market.state)?.values() ?? [])].some(({ offers }) => offers.some(isKnown));
 }
 

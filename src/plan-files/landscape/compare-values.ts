@@ -6,7 +6,7 @@ import { isOfferedTo, priceCard } from '../../plan/rating/eligibility.ts';
 import type { Place } from '../../plan/rating/premium.ts';
 import { listRatesIn, type PlanCard } from '../../plan/rating/rate-card.ts';
 import type { LimitColumn, PremiumColumn, ValueColumn } from './columns.ts';
-import { elsewhere, included, type Offer, unreadable } from './landscape.ts';
+import { elsewhere, included, type LandscapePlan, unreadable } from './landscape.ts';
 import type { QuotedPlan } from './quoted-plans.ts';
 
 /** How the values of one kind compare. */
@@ -25,7 +25,7 @@ export interface Outcome {
 /** @param isExtract whether variants may be absent */
 export function compareValues(
   columns: readonly ValueColumn[],
-  offer: Offer,
+  offer: LandscapePlan,
   { variants, isUnrounded }: QuotedPlan,
   county: string,
   isExtract: boolean,
@@ -60,7 +60,7 @@ const describeAmounts = (title: string, ours: number | undefined, theirs: number
 
 function comparePremiums(
   columns: readonly ValueColumn[],
-  offer: Offer,
+  offer: LandscapePlan,
   plan: PlanCard,
   county: string,
   isUnrounded: boolean,
@@ -101,7 +101,7 @@ function findPlace(
   return prefix === undefined ? undefined : { county, zipCode: prefix.padEnd(5, '0') };
 }
 
-function describeAreas(rates: PlanCard['rates'], { ratingArea }: Offer): string {
+function describeAreas(rates: PlanCard['rates'], { ratingArea }: LandscapePlan): string {
   const [first] = rates;
   if (first === undefined || ratingArea === undefined) return '';
   return rates.some((each) => each.ratingArea === ratingArea)
@@ -111,7 +111,7 @@ function describeAreas(rates: PlanCard['rates'], { ratingArea }: Offer): string 
 
 function compareLimits(
   columns: readonly ValueColumn[],
-  { values }: Offer,
+  { values }: LandscapePlan,
   variants: QuotedPlan['variants'],
   isExtract: boolean,
 ): Tally {

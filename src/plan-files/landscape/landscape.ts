@@ -17,7 +17,7 @@ import { findValueColumns, type ValueColumn } from './columns.ts';
 export const [unstated, included, elsewhere, unreadable] = [-1, -2, -3, -4];
 
 /** What a row says about a plan, whatever the county. */
-export interface Offer {
+export interface LandscapePlan {
   /** Without a variant. */
   readonly id: string;
   readonly name: string | undefined;
@@ -34,7 +34,7 @@ export interface Offer {
 }
 
 export interface CountyRows {
-  readonly offers: Offer[];
+  readonly offers: LandscapePlan[];
   /** The row of each offer. */
   readonly rows: number[];
   /** Whether a row has no readable plan ID, so that it may be meant for any plan. */
@@ -53,7 +53,7 @@ export class Landscape {
   /** Plans that have a row without a readable county, which may be any. */
   readonly unplaced = new Set<string>();
   /** The last offer of each plan in each rating area. */
-  readonly #offers = new Map<string, Offer>();
+  readonly #offers = new Map<string, LandscapePlan>();
   /** A few hundred texts fill millions of cells with deductibles and maximums. */
   readonly #limits = new Map<string, number>();
   readonly #values: Int32Array;
@@ -90,7 +90,7 @@ export class Landscape {
     }
   }
 
-  #readOffer(row: Row, cells: readonly Cell[], id: string): Offer {
+  #readOffer(row: Row, cells: readonly Cell[], id: string): LandscapePlan {
     const values = this.#values;
     let index = 0;
     for (const column of this.columns) values[index++] = this.#readValue(row, column, cells[column.at] ?? '');

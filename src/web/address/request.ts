@@ -1,7 +1,7 @@
 /** Says a shopper in the API's terms, for the finder and for saved clients alike. */
 import type { QuotePerson } from '../../plan/types.ts';
 import type { Query } from './query.ts';
-import { hasCare, type Person, readShopper } from './shopper.ts';
+import { hasCare, readShopper, type ShopperPerson } from './shopper.ts';
 
 /** @param isMedical false for dental plans, which price no care */
 export function toHouseholdRequest(query: Query, isMedical = true) {
@@ -19,7 +19,7 @@ export function toHouseholdRequest(query: Query, isMedical = true) {
   };
 }
 
-function toPerson(given: Person, isMedical: boolean): QuotePerson {
+function toPerson(entered: ShopperPerson, isMedical: boolean): QuotePerson {
   const {
     care,
     pastUse,
@@ -30,7 +30,7 @@ function toPerson(given: Person, isMedical: boolean): QuotePerson {
     getsNoCredit,
     hasNoProgram,
     ...person
-  } = given;
+  } = entered;
   return {
     ...person,
     ...(relationship && { relationship }),
@@ -39,7 +39,7 @@ function toPerson(given: Person, isMedical: boolean): QuotePerson {
     ...(hasNoProgram && { program: 'none' }),
     ...(isMedical && {
       ...(pastUse && { pastUse }),
-      ...(hasCare(given) && (typeof care === 'string' ? { careYear: care } : { care: [...care] })),
+      ...(hasCare(entered) && (typeof care === 'string' ? { careYear: care } : { care: [...care] })),
       ...(drugs.length > 0 && { drugs: [...drugs] }),
     }),
   };

@@ -22,7 +22,7 @@ export type Flag = (typeof flags)[number];
 
 export const relationships = ['self', 'spouse', 'dependent'] as const;
 
-export interface Person extends Readonly<Partial<Record<Flag, boolean>>> {
+export interface ShopperPerson extends Readonly<Partial<Record<Flag, boolean>>> {
   readonly age: number;
   readonly relationship?: QuotePerson['relationship'] | undefined;
   readonly pastUse?: QuotePerson['pastUse'] | undefined;
@@ -32,7 +32,7 @@ export interface Person extends Readonly<Partial<Record<Flag, boolean>>> {
 }
 
 export interface Shopper {
-  readonly people: readonly Person[];
+  readonly people: readonly ShopperPerson[];
   readonly income: number | undefined;
   /** In the year of their current plan, if it was another. */
   readonly previousIncome: number | undefined;
@@ -57,7 +57,7 @@ export const defaultCare: readonly Care[] = [];
 
 const pastUses = ['low', 'medium', 'high'] as const;
 
-export const hasCare = ({ care }: Pick<Person, 'care'>): boolean => care.length > 0;
+export const hasCare = ({ care }: Pick<ShopperPerson, 'care'>): boolean => care.length > 0;
 
 export const isCareYear = (name: string): name is CareYearName => Object.hasOwn(careYears, name);
 
@@ -118,7 +118,7 @@ export function toLaterIncome(query: Query): Changes {
 
 export function writeShopper(shopper: Shopper): Changes {
   const { people, income, previousIncome, householdSize, jobOffer } = shopper;
-  const positions = (name: Name, has: (person: Person) => boolean | undefined) => [
+  const positions = (name: Name, has: (person: ShopperPerson) => boolean | undefined) => [
     name,
     people.flatMap((person, index) => (has(person) ? `${index}` : [])),
   ];
@@ -157,13 +157,13 @@ function readDrugs(query: Query, index: number): Prescription[] {
   });
 }
 
-function writeCare(care: Person['care']): string {
+function writeCare(care: ShopperPerson['care']): string {
   if (typeof care === 'string') return care;
   // An empty value would be left out, and move the care of the others.
   return care.map(({ service, count, price, days }) => [service, count, price, days].join('_')).join() || ',';
 }
 
-function parseCare(text: string): Person['care'] {
+function parseCare(text: string): ShopperPerson['care'] {
   if (isCareYear(text)) return text;
   return split(text).map((entry) => {
     const [service = '', count, price, days] = entry.split('_');

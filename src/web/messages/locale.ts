@@ -10,10 +10,10 @@ const formats = {
   money: { style: 'currency', currency: 'USD', trailingZeroDisplay: 'stripIfInteger' },
 } as const;
 
-export function toSpeaker(language: string, catalog: Catalog) {
+export function toLocale(language: string, catalog: Catalog) {
   // Amounts and dates are written as speakers of the language write them in the United States.
-  const locale = `${language}-US`;
-  const i18n = setupI18n({ locale, messages: { [locale]: catalog } });
+  const tag = `${language}-US`;
+  const i18n = setupI18n({ locale: tag, messages: { [tag]: catalog } });
   const format = (key: string, values: Values = {}): string =>
     // ICU has no test for an absent value, so messages select on `none`.
     i18n._(key, new Proxy(values, { get: (_, name: string) => values[name] ?? 'none' }), { formats });
@@ -27,4 +27,4 @@ export function toSpeaker(language: string, catalog: Catalog) {
   };
 }
 
-export type Speaker = ReturnType<typeof toSpeaker>;
+export type Locale = ReturnType<typeof toLocale>;

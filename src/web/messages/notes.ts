@@ -9,7 +9,7 @@ import type {
 } from '../../plan/quote/note-codes.ts';
 import type { Note, Renewal, Subsidy } from '../../plan/types.ts';
 import type { RuleMessages } from './generated/types.ts';
-import type { Speaker } from './speaker.ts';
+import type { Locale } from './locale.ts';
 
 interface Kinds {
   assumption: AssumptionValues;
@@ -32,53 +32,49 @@ type Misfits = {
 export type EveryNoteFits<None extends never = Misfits> = None;
 
 /** `Harris County, TX` is `el condado de Harris, TX` in Spanish. */
-export function sayPlace({ find }: Speaker, place: string): string {
+export function sayPlace({ find }: Locale, place: string): string {
   const [, name, kind, state] = /^(.+) (County|Parish), (.+)$/.exec(place) ?? [];
   return find(`place.${kind}`, { name, state }) ?? place;
 }
 
-const quoteService = ({ say, find }: Speaker, code: string): string =>
+const quoteService = ({ say, find }: Locale, code: string): string =>
   say('name.quoted', { name: find(`service.${code}`) ?? say('name.unknown-service') });
 
 /** The values that are codes or English names. */
-const valueWords: Readonly<Record<string, (speaker: Speaker, value: string) => string | undefined>> = {
+const valueWords: Readonly<Record<string, (locale: Locale, value: string) => string | undefined>> = {
   county: sayPlace,
-  listedIn: (speaker, counties) =>
+  listedIn: (locale, counties) =>
     counties
       .split('; ')
-      .map((county) => sayPlace(speaker, county))
-      .reduce((first, second) => speaker.say('place.or', { first, second })) || undefined,
+      .map((county) => sayPlace(locale, county))
+      .reduce((first, second) => locale.say('place.or', { first, second })) || undefined,
   // The type of a note's values says that this is a variant.
   variant: ({ text }, variant) => text(variantLabels[variant as Variant]),
   service: quoteService,
-  services: (speaker, codes) =>
+  services: (locale, codes) =>
     codes
       .split(' ')
-      .map((code) => quoteService(speaker, code))
+      .map((code) => quoteService(locale, code))
       .join(', '),
   status: ({ find }, status) => find(`subsidy.${status}`),
 };
 
 /** Returns undefined for a code without a message. */
-export function sayNote(
-  speaker: Speaker,
-  kind: keyof Kinds,
-  { code, values = {} }: Note,
-): string | undefined {
+export function sayNote(locale: Locale, kind: keyof Kinds, { code, values = {} }: Note): string | undefined {
   const worded = Object.entries(values).map(([name, value]) => {
     const toWords = valueWords[name];
-    return [name, toWords === undefined ? value : toWords(speaker, `${value}`)];
+    return [name, toWords === undefined ? value : toWords(locale, `${value}`)];
   });
   const yearBefore = Number(values['planYear']) - 1;
-  return speaker.find(`${kind}.${code}`, { ...Object.fromEntries(worded), yearBefore });
+  return locale.find(`${kind}.${code}`, { ...Object.fromEntries(worded), yearBefore });
 }
 
 /** A renewal has the notes of both years' plans, and notes of its own. */
-export function sayRenewalNote(speaker: Speaker, given: Note): string | undefined {
-  const note = sayNote(speaker, 'plan-note', given);
+export function sayRenewalNote(locale: Locale, source: Note): string | undefined {
+  const note = sayNote(locale, 'plan-note', source);
   return note === undefined
-    ? sayNote(speaker, 'renewal-note', given)
-    : speaker.say('note-in-year', { planYear: `${given.values?.['planYear']}`, note });
+    ? sayNote(locale, 'renewal-note', source)
+    : locale.say('note-in-year', { planYear: `${source.values?.['planYear']}`, note });
 }
 
 /** The forms of citations that have words in them. Each plan year adds citations, but no messages. */
@@ -89,7 +85,7 @@ const citations = [
   ['citation.rounding', /^(.+); rounding inferred from HealthCare\.gov$/],
 ] as const;
 
-export function sayCitation({ say }: Speaker, citation: string): string {
+export function sayCitation({ say }: Locale, citation: string): string {
   for (const [id, form] of citations) {
     const [, first, second = ''] = form.exec(citation) ?? [];
     if (first !== undefined) return say(id, { first, second });
@@ -97,7 +93,7 @@ export function sayCitation({ say }: Speaker, citation: string): string {
   return citation;
 }
 
-export function saySubsidy({ say }: Speaker, subsidy: Subsidy): string {
+export function saySubsidy({ say }: Locale, subsidy: Subsidy): string {
   const { credit, reason } = subsidy;
   if (credit) return say('subsidy.credit', { credit });
   const status = say(`subsidy.${subsidy.status}`);
@@ -106,10 +102,7 @@ export function saySubsidy({ say }: Speaker, subsidy: Subsidy): string {
     : say('subsidy.reason', { status, reason: say(`no-benchmark.${reason}`) });
 }
 
-export function sayRenewal(
-  { say }: Speaker,
-  { status, planName, previous, hasInsurerLeft }: Renewal,
-): string {
+export function sayRenewal({ say }: Locale, { status, planName, previous, hasInsurerLeft }: Renewal): string {
   const { planName: name = say('name.own-plan'), issuer = say('name.own-insurer') } = previous;
   const next = planName ?? say('name.next-plan');
   const year = previous.planYear + 1;

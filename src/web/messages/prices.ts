@@ -1,11 +1,11 @@
 /** Says prices and limits from their parts. A test holds them to what `toPrice` and `writeLimit` say in English. */
 import { notCovered, type Price, toPrice } from '../../plan/care/cost-sharing.ts';
 import type { Benefit } from '../../plan/types.ts';
-import type { Speaker } from './speaker.ts';
+import type { Locale } from './locale.ts';
 
-export function sayPrice({ say }: Speaker, given: Price & { readonly tier?: string }): string {
-  const { copay, coinsurance, per = 'none', deductibleApplies = 'no', text, tier } = given;
-  if (toPrice(given) === notCovered) return say('price.not-covered');
+export function sayPrice({ say }: Locale, terms: Price & { readonly tier?: string }): string {
+  const { copay, coinsurance, per = 'none', deductibleApplies = 'no', text, tier } = terms;
+  if (toPrice(terms) === notCovered) return say('price.not-covered');
   // The insurer's own words stay as they are.
   if (copay === undefined && coinsurance === undefined)
     return text === undefined ? say('price.unknown') : say('price.text', { text });
@@ -17,7 +17,7 @@ export function sayPrice({ say }: Speaker, given: Price & { readonly tier?: stri
 }
 
 export function sayLimit(
-  { say, find }: Speaker,
+  { say, find }: Locale,
   { quantity, unit, period }: NonNullable<Benefit['limit']>,
 ): string {
   // The units and periods of CMS's template have messages. Others stay as they were filed.

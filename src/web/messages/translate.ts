@@ -5,19 +5,19 @@ import { isYearOver } from '../../plan/quote/source.ts';
 import type { PlanSource } from '../../plan/types.ts';
 import type { Words } from './english.ts';
 import type { Catalog } from './languages.ts';
+import { type Locale, toLocale } from './locale.ts';
 import { sayCitation, sayNote, sayPlace, sayRenewal, sayRenewalNote, saySubsidy } from './notes.ts';
 import { sayLimit, sayPrice } from './prices.ts';
-import { type Speaker, toSpeaker } from './speaker.ts';
 
 export function translate(language: string, catalog: Catalog): Words {
-  const speaker = toSpeaker(language, catalog);
-  const { say, find, text } = speaker;
+  const locale = toLocale(language, catalog);
+  const { say, find, text } = locale;
   return {
     language,
     text,
-    price: (price) => sayPrice(speaker, price),
-    limit: (limit) => sayLimit(speaker, limit),
-    place: (name) => sayPlace(speaker, name),
+    price: (price) => sayPrice(locale, price),
+    limit: (limit) => sayLimit(locale, limit),
+    place: (name) => sayPlace(locale, name),
     services: namedServices.map(({ code, name }) => ({
       code,
       name: find(`service.${code}`) ?? name,
@@ -27,23 +27,23 @@ export function translate(language: string, catalog: Catalog): Words {
     benefit: ({ code, name }) => find(`service.${code}`) ?? name,
     failure: (reason) => say('failure', { reason }),
     // A kind of note that a newer server has added stays in English.
-    assumption: (note) => sayNote(speaker, 'assumption', note) ?? note.text,
-    planNote: (note) => sayNote(speaker, 'plan-note', note) ?? note.text,
-    renewalNote: (note) => sayRenewalNote(speaker, note) ?? note.text,
+    assumption: (note) => sayNote(locale, 'assumption', note) ?? note.text,
+    planNote: (note) => sayNote(locale, 'plan-note', note) ?? note.text,
+    renewalNote: (note) => sayRenewalNote(locale, note) ?? note.text,
     step: (step) => ({
-      text: sayNote(speaker, 'step', step) ?? step.text,
-      source: sayCitation(speaker, step.source),
+      text: sayNote(locale, 'step', step) ?? step.text,
+      source: sayCitation(locale, step.source),
     }),
-    subsidy: (subsidy) => saySubsidy(speaker, subsidy),
-    renewal: (renewal) => sayRenewal(speaker, renewal),
-    source: (source) => source && saySource(speaker, source),
+    subsidy: (subsidy) => saySubsidy(locale, subsidy),
+    renewal: (renewal) => sayRenewal(locale, renewal),
+    source: (source) => source && saySource(locale, source),
     yearWarning: (planYear, now) => (isYearOver(planYear, now) ? say('year-over', { planYear }) : undefined),
     disclaimer: () => say('disclaimer'),
   };
 }
 
 function saySource(
-  { say, language }: Speaker,
+  { say, language }: Locale,
   { publisher, date, landscape, isEdited }: PlanSource,
 ): string | undefined {
   if ((publisher ?? date) === undefined) return undefined;

@@ -1,14 +1,14 @@
 import type { ComponentChildren } from 'preact';
 
 /** What a view says first: two sentences that follow from its figures. */
-export interface Conclusion {
+export interface Headline {
   readonly title: string;
   readonly text?: string | undefined;
 }
 
 /** Continues the header with a view's conclusion. A `.card` or an `.overlap` right after it reaches into it. */
 export function Band(
-  given: Conclusion & {
+  props: Headline & {
     /** Goes above the title. */
     readonly lead?: ComponentChildren;
     /** Keeps the browser from translating a title that is a plan's name. */
@@ -18,14 +18,14 @@ export function Band(
 ) {
   return (
     <div class="band">
-      {given.lead}
-      <h1 translate={!given.isName}>{given.title}</h1>
-      {given.text !== undefined && (
+      {props.lead}
+      <h1 translate={!props.isName}>{props.title}</h1>
+      {props.text !== undefined && (
         <p>
-          <Amounts of={given.text} />
+          <Amounts of={props.text} />
         </p>
       )}
-      {given.children}
+      {props.children}
     </div>
   );
 }

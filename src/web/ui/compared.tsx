@@ -8,25 +8,25 @@ import { Link } from './parts.tsx';
 export const maxCompared = 4;
 
 /** Adds a plan to the comparison, or takes it out. */
-export function CompareBox(given: {
+export function CompareBox(props: {
   readonly query: Query;
   readonly id: string;
   readonly name: string;
   readonly children?: ComponentChildren;
 }) {
-  const ids = given.query.getAll('compare');
-  const isChecked = ids.includes(given.id);
+  const ids = props.query.getAll('compare');
+  const isChecked = ids.includes(props.id);
   return (
     <label class="check tick">
       <input
         type="checkbox"
-        aria-label={`${t('Compare')} ${given.name}`}
+        aria-label={`${t('Compare')} ${props.name}`}
         checked={isChecked}
         disabled={ids.length >= maxCompared && !isChecked}
         // A row keeps its query while the next plans are loading.
-        onChange={() => navigate(toHref({ compare: toggle(readQuery().getAll('compare'), given.id) }))}
+        onChange={() => navigate(toHref({ compare: toggle(readQuery().getAll('compare'), props.id) }))}
       />
-      {given.children}
+      {props.children}
     </label>
   );
 }

@@ -33,12 +33,12 @@ const marks = (
 );
 
 /** Its labels are its text equivalent. A slim one shows two of them. */
-export function CostBar(given: {
+export function CostBar(props: {
   readonly of: YearCosts;
   readonly scale: number;
   readonly isSlim?: boolean | undefined;
 }) {
-  const { of: costs, scale, isSlim } = given;
+  const { of: costs, scale, isSlim } = props;
   const [premiums, expected, badYear, worstCase] = [
     { amount: toDollars(costs.premiums) },
     { amount: toDollars(costs.expected) },

@@ -5,7 +5,7 @@ import { t } from '../messages/language.ts';
 import { askWorker, saveFile } from './worker/ask.ts';
 
 /** A button that saves sheets as a workbook. The code that writes it is loaded on the first press. */
-export function DownloadButton(given: {
+export function DownloadButton(props: {
   /** Without `.xlsx`. */
   readonly fileName: string;
   readonly toSheets: () => readonly Sheet[] | Promise<readonly Sheet[]>;
@@ -17,16 +17,16 @@ export function DownloadButton(given: {
     if (state.isBusy) return;
     setState({ isBusy: true });
     try {
-      saveFile(await askWorker('write', { sheets: await given.toSheets() }), `${given.fileName}.xlsx`);
+      saveFile(await askWorker('write', { sheets: await props.toSheets() }), `${props.fileName}.xlsx`);
       setState({});
     } catch (error) {
       setState({ error: toReason(error) });
     }
   };
   const label =
-    given.maxRows === undefined
+    props.maxRows === undefined
       ? t('Download (.xlsx)')
-      : `Download first ${given.maxRows.toLocaleString('en-US')} (.xlsx)`;
+      : `Download first ${props.maxRows.toLocaleString('en-US')} (.xlsx)`;
   return (
     <>
       <button class="chip" type="button" aria-disabled={state.isBusy} onClick={download}>

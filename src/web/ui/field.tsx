@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 
 /** A control of a form, under its label. The children are the control, and any hints. */
-export function Field(given: {
+export function Field(props: {
   /** The control's ID. */
   readonly for: string;
   readonly label: ComponentChildren;
@@ -9,9 +9,9 @@ export function Field(given: {
   readonly children: ComponentChildren;
 }) {
   return (
-    <div class={given.class ? `field ${given.class}` : 'field'}>
-      <label for={given.for}>{given.label}</label>
-      {given.children}
+    <div class={props.class ? `field ${props.class}` : 'field'}>
+      <label for={props.for}>{props.label}</label>
+      {props.children}
     </div>
   );
 }

@@ -20,7 +20,7 @@ const change = (changes: Changes) => navigate(toHref({ ...changes, cursor: '', p
 const phone = matchMedia('(max-width: 60rem)');
 
 /** Beside the list; on a phone, a sheet that opens above it. */
-export function FilterSheet(given: { readonly count: string; readonly children: ComponentChildren }) {
+export function FilterSheet(props: { readonly count: string; readonly children: ComponentChildren }) {
   const [isPhone, setPhone] = useState(phone.matches);
   useEffect(() => {
     const update = () => setPhone(phone.matches);
@@ -28,12 +28,12 @@ export function FilterSheet(given: { readonly count: string; readonly children: 
     return () => phone.removeEventListener('change', update);
   }, []);
   return isPhone ? (
-    <Sheet id="filters" label="Filters" done={`Show ${given.count}`}>
-      {given.children}
+    <Sheet id="filters" label="Filters" done={`Show ${props.count}`}>
+      {props.children}
     </Sheet>
   ) : (
     <section class="filters" aria-label="Filters">
-      {given.children}
+      {props.children}
     </section>
   );
 }
@@ -44,9 +44,9 @@ interface Control {
 }
 
 export function Tick(
-  given: Control & { readonly value: string; readonly text: string; readonly count?: number },
+  props: Control & { readonly value: string; readonly text: string; readonly count?: number },
 ) {
-  const { query, name, value, text, count } = given;
+  const { query, name, value, text, count } = props;
   const id = `${name}-${encodeURIComponent(value)}`;
   return (
     <li>
@@ -65,14 +65,14 @@ export function Tick(
 
 /** The values of a facet, and chosen ones that no plan has, so that they can be unchecked. */
 export function Choices(
-  given: Control & {
+  props: Control & {
     readonly title: string;
     readonly counts: Counts | undefined;
     /** How to call the values. */
     readonly toName?: (value: string) => string;
   },
 ) {
-  const { query, name, counts = [], toName = String } = given;
+  const { query, name, counts = [], toName = String } = props;
   const missing = query.getAll(name).filter((value) => counts.every((each) => each.value !== value));
   // Not by count, which would move a box when it is checked.
   const values = [...counts, ...missing.map((value) => ({ value, count: 0 }))].toSorted(
@@ -81,7 +81,7 @@ export function Choices(
   if (values.length === 0) return null;
   return (
     <fieldset>
-      <legend>{given.title}</legend>
+      <legend>{props.title}</legend>
       <ul>
         {values.map(({ value, count }) => (
           <Tick key={value} query={query} name={name} value={value} text={toName(value)} count={count} />
@@ -107,7 +107,7 @@ export function Amount({ query, name, text }: Control & { readonly text: string 
   );
 }
 
-export function SortBy(given: { readonly sorts: Readonly<Record<string, string>>; readonly value: string }) {
+export function SortBy(props: { readonly sorts: Readonly<Record<string, string>>; readonly value: string }) {
   return (
     <span class="row push">
       <label for="sort" class="wide">
@@ -116,10 +116,10 @@ export function SortBy(given: { readonly sorts: Readonly<Record<string, string>>
       <select
         id="sort"
         aria-label={t('Sort by')}
-        value={given.value}
+        value={props.value}
         onChange={({ currentTarget }) => change({ sort: currentTarget.value })}
       >
-        {Object.entries(given.sorts).map(([name, text]) => (
+        {Object.entries(props.sorts).map(([name, text]) => (
           <option key={name} value={name}>
             {text}
           </option>

@@ -79,16 +79,16 @@ interface Reach {
 
 /** Explains a term when it is pressed. Without a term, it is only its text. */
 export function Term(
-  given: Reach & { readonly of: TermName | undefined; readonly children: ComponentChildren },
+  props: Reach & { readonly of: TermName | undefined; readonly children: ComponentChildren },
 ) {
-  const { of: name, children } = given;
+  const { of: name, children } = props;
   if (name === undefined) return <>{children}</>;
   return (
     <button
       type="button"
       class="term"
       aria-haspopup="dialog"
-      tabIndex={given.isInList ? -1 : 0}
+      tabIndex={props.isInList ? -1 : 0}
       onClick={() => explain([name])}
     >
       {children}
@@ -103,13 +103,13 @@ export function toMetalTerm(level = '', variant = '01'): TermName | undefined {
 }
 
 export function ExplainedMetal(
-  given: Reach & { readonly level: string | undefined; readonly variant: string | undefined },
+  props: Reach & { readonly level: string | undefined; readonly variant: string | undefined },
 ) {
-  const { variant } = given;
+  const { variant } = props;
   return (
-    <Term of={toMetalTerm(given.level, variant)} isInList={given.isInList}>
+    <Term of={toMetalTerm(props.level, variant)} isInList={props.isInList}>
       {/* The Marketplace, too, calls an expanded bronze plan Bronze. */}
-      <Metal level={given.level?.replace(/^Expanded /, '')} variant={variant} />
+      <Metal level={props.level?.replace(/^Expanded /, '')} variant={variant} />
     </Term>
   );
 }

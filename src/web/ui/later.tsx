@@ -11,20 +11,20 @@ const needs = ['scroll', 'keydown', 'beforeprint'];
  * Content that a phone draws after its first screen. With each new `of`, it keeps its elements and its height, and the
  * browser skips it, until it is no longer busy and a frame has been drawn. It does not wait if it can be seen or is in use.
  */
-export function Later(given: {
+export function Later(props: {
   readonly of: string;
   readonly isBusy: boolean;
   /** Whether its first content must be there at once. */
   readonly isUrgent: boolean;
   readonly children: ComponentChildren;
 }) {
-  const { of, isBusy } = given;
+  const { of, isBusy } = props;
   const element = useRef<HTMLDivElement>(null);
   const kept = useRef<ComponentChildren>(null);
-  const [due, setDue] = useState(given.isUrgent ? of : undefined);
+  const [due, setDue] = useState(props.isUrgent ? of : undefined);
   const isDue = due === of;
   const isWaiting = !isDue && phone.matches && !element.current?.contains(document.activeElement);
-  if (!isWaiting) kept.current = given.children;
+  if (!isWaiting) kept.current = props.children;
   useLayoutEffect(() => {
     if (isDue) return;
     const show = () => setDue(of);

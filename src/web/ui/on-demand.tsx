@@ -10,9 +10,9 @@ export const loadScript = <Script,>(load: () => Promise<Script>): Promise<Script
   });
 
 /** Shows a part of the page whose script is not in the first download. */
-export function OnDemand<Script>(given: {
+export function OnDemand<Script>(props: {
   readonly load: () => Promise<Script>;
   readonly children: (script: Script) => ComponentChildren;
 }) {
-  return <Loaded of={useLoaded(() => loadScript(given.load), '')}>{given.children}</Loaded>;
+  return <Loaded of={useLoaded(() => loadScript(props.load), '')}>{props.children}</Loaded>;
 }

@@ -1,5 +1,5 @@
 /** A few choices side by side, as radio buttons. */
-export function Options<Value extends string>(given: {
+export function Options<Value extends string>(props: {
   readonly name: string;
   readonly label: string;
   readonly texts: Readonly<Record<Value, string>>;
@@ -9,15 +9,15 @@ export function Options<Value extends string>(given: {
   readonly onClear?: () => void;
 }) {
   return (
-    <div class="options" role="radiogroup" aria-label={given.label}>
-      {(Object.entries(given.texts) as [Value, string][]).map(([value, text]) => (
+    <div class="options" role="radiogroup" aria-label={props.label}>
+      {(Object.entries(props.texts) as [Value, string][]).map(([value, text]) => (
         <label key={value}>
           <input
             type="radio"
-            name={given.name}
+            name={props.name}
             value={value}
-            checked={value === given.value}
-            onClick={() => (value === given.value ? given.onClear?.() : given.onChange(value))}
+            checked={value === props.value}
+            onClick={() => (value === props.value ? props.onClear?.() : props.onChange(value))}
           />
           {text}
         </label>

@@ -17,7 +17,7 @@ import { describePeriod } from './period.ts';
 export const doctorVisit = 'primary-care';
 
 /** A plan with its monthly price and its year. Rows go into a list of the class `offers`. */
-export function PlanRow(given: {
+export function PlanRow(props: {
   readonly item: QuoteItem;
   /** From `toScale`, the same for all rows on a screen. */
   readonly scale: number;
@@ -34,11 +34,11 @@ export function PlanRow(given: {
   readonly action?: ComponentChildren;
   readonly children?: ComponentChildren;
 }) {
-  const { item, tag, href } = given;
+  const { item, tag, href } = props;
   const costs = toYearCosts(item);
   const [name, extra] = splitName(item.planName ?? toShownId(item.objectId));
   return (
-    <li class={tag === undefined ? 'offer slim' : 'offer'} data-place={given.place}>
+    <li class={tag === undefined ? 'offer slim' : 'offer'} data-place={props.place}>
       <div>
         {tag !== undefined && <p class="tag">{tag}</p>}
         <h3 translate={false}>
@@ -48,17 +48,17 @@ export function PlanRow(given: {
         <Facts item={item} />
       </div>
       <div class="price">
-        <b>{(given.isExact ? toPremium : toDollars)(item.netPremium)}</b>{' '}
-        <small>{given.isBeforeCredit ? t('a month, before any tax credit') : t('a month')}</small>
+        <b>{(props.isExact ? toPremium : toDollars)(item.netPremium)}</b>{' '}
+        <small>{props.isBeforeCredit ? t('a month, before any tax credit') : t('a month')}</small>
         {href !== undefined && (
           <span class="screen" aria-hidden="true">
             {t('Details')}
           </span>
         )}
-        {given.action}
+        {props.action}
       </div>
-      {costs ? <CostBar of={costs} scale={given.scale} isSlim={tag === undefined} /> : <NoBar item={item} />}
-      {given.children}
+      {costs ? <CostBar of={costs} scale={props.scale} isSlim={tag === undefined} /> : <NoBar item={item} />}
+      {props.children}
     </li>
   );
 }

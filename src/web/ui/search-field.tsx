@@ -5,16 +5,16 @@ type Attributes = Pick<InputHTMLAttributes, 'maxLength' | 'onFocus' | 'placehold
 
 /** A labeled field that reports its text with every key. */
 export function SearchField(
-  given: Attributes & {
+  props: Attributes & {
     readonly id: string;
     readonly label: string;
     readonly value: string;
     readonly onInput: (text: string) => void;
   },
 ) {
-  const { label, onInput, ...attributes } = given;
+  const { label, onInput, ...attributes } = props;
   return (
-    <Field for={given.id} label={label}>
+    <Field for={props.id} label={label}>
       <input
         {...attributes}
         type="search"

@@ -10,7 +10,7 @@ export const openSheet = (id: string): void =>
 const closeSheet = (event: { readonly currentTarget: Element }): void =>
   event.currentTarget.closest('dialog')?.close();
 
-interface Given {
+interface Props {
   readonly id: string;
   readonly label: string;
   /** The text of the button that closes it. */
@@ -21,7 +21,7 @@ interface Given {
 }
 
 /** Opens above the page, and closes with its button, Escape, or a tap next to it. */
-export function Sheet({ id, label, done = t('Close'), isDoneNext, children }: Given) {
+export function Sheet({ id, label, done = t('Close'), isDoneNext, children }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
   // A closed sheet has no content, which would slow down every change of the page.
   const [isOpen, setOpen] = useState(false);

@@ -7,11 +7,11 @@ export type Column<Item> = readonly [title: string, show: (item: Item) => Compon
 const rowsAtOnce = 50;
 
 /** The first column names each row. */
-export function Table<Item>(given: {
+export function Table<Item>(props: {
   readonly columns: readonly Column<Item>[];
   readonly items: readonly Item[];
 }) {
-  const { columns, items } = given;
+  const { columns, items } = props;
   const [shown, setShown] = useState(rowsAtOnce);
   return (
     <div class="card">

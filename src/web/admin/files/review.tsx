@@ -178,16 +178,16 @@ function Markets({ checked, state }: { readonly checked: Checked; readonly state
 }
 
 /** A button that shows what the files would change by other rules, as long as nothing is saved. */
-function CheckAgain(given: {
+function CheckAgain(props: {
   readonly state: FilesState;
   readonly with: Partial<FilesState['rules']>;
   readonly children: ComponentChildren;
 }) {
-  const { files, rules, doing, saved } = given.state;
+  const { files, rules, doing, saved } = props.state;
   if (doing !== undefined || saved !== undefined) return null;
   return (
-    <button type="button" onClick={() => check(files, { ...rules, ...given.with })}>
-      {given.children}
+    <button type="button" onClick={() => check(files, { ...rules, ...props.with })}>
+      {props.children}
     </button>
   );
 }

@@ -53,7 +53,7 @@ addEventListener('beforeunload', (event) => {
 /** Runs a task in the worker, and shows its progress. A second press does nothing while it runs. */
 function run<Name extends keyof Tasks>(
   name: Name,
-  given: Parameters<Tasks[Name]>[0],
+  input: Parameters<Tasks[Name]>[0],
   toState: (result: ReturnType<Tasks[Name]>) => Partial<FilesState>,
 ): void {
   if (isSaving()) return;
@@ -74,7 +74,7 @@ function run<Name extends keyof Tasks>(
       finish({ ...failure, ...(result !== undefined && toState(result as ReturnType<Tasks[Name]>)) });
     }
   };
-  worker.postMessage(toRequest(name, given));
+  worker.postMessage(toRequest(name, input));
 }
 
 function end(): void {

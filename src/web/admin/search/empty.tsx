@@ -13,14 +13,14 @@ interface Way {
 }
 
 /** Says which filter leaves no plan, and what there is without it. */
-export function Empty(given: {
+export function Empty(props: {
   readonly query: Query;
   readonly filters: readonly Filter[];
   readonly place: string;
   /** The names of parameters that match no plan even alone. */
   readonly unmatched: readonly string[];
 }) {
-  const { query, filters, place, unmatched } = given;
+  const { query, filters, place, unmatched } = props;
   const words = readWords(query);
   const search = (['service', 'serviceName', 'q'] as const).find((name) => query.has(name)) ?? 'q';
   const single: readonly Way[] = [

@@ -21,13 +21,13 @@ export const NewPlanLink = () =>
   ) : null;
 
 /** A page of the search of all plans. */
-export function Plans(given: {
+export function Plans(props: {
   /** The search that has found the items. */
   readonly shown: Query;
   readonly query: Query;
   readonly items: readonly PlanSummary[];
 }) {
-  const { shown, query, items } = given;
+  const { shown, query, items } = props;
   const isMixed = new Set(items.map(({ _org }) => _org)).size > 1;
   const service = nameService(shown);
   return (

@@ -29,13 +29,13 @@ function Value({ text }: { readonly text: string }) {
 }
 
 /** A text box that, without the focus, shows its value as old → new. */
-export function CellInput(given: {
+export function CellInput(props: {
   readonly editor: Editor;
   readonly field: Field;
   readonly column: Column;
   readonly label: string;
 }) {
-  const { editor, field, column } = given;
+  const { editor, field, column } = props;
   const { plans, draft, change } = editor;
   const cell = toCell(field, column);
   const [typed, setTyped] = useState<string>();
@@ -66,7 +66,7 @@ export function CellInput(given: {
       <div class={`cell ${typo || findings.length > 0 ? 'bad' : edit ? 'new' : ''}`}>
         <input
           id={toCellId(cell)}
-          aria-label={given.label}
+          aria-label={props.label}
           aria-describedby={noteId}
           aria-invalid={typo !== undefined}
           autocomplete="off"

@@ -4,7 +4,7 @@ import { toReason } from '../../api.ts';
 import { Field } from '../../ui/field.tsx';
 
 /** A form that says why it could not do its work. `onSubmit` gets the trimmed texts by name, and throws the reason. */
-export function Form(given: {
+export function Form(props: {
   readonly action: string;
   readonly onSubmit: (text: (name: string) => string, form: HTMLFormElement) => void | Promise<void>;
   readonly children: ComponentChildren;
@@ -14,7 +14,7 @@ export function Form(given: {
     const data = new FormData(form);
     setState({ isBusy: true });
     try {
-      await given.onSubmit((name) => `${data.get(name) ?? ''}`.trim(), form);
+      await props.onSubmit((name) => `${data.get(name) ?? ''}`.trim(), form);
       setState({});
     } catch (error) {
       setState({ error: toReason(error) });
@@ -28,20 +28,20 @@ export function Form(given: {
         if (!state.isBusy) void submit(event.currentTarget);
       }}
     >
-      {given.children}
+      {props.children}
       {state.error !== undefined && (
         <p role="alert" class="note banner">
           {state.error}
         </p>
       )}
       <button type="submit" class="go" aria-disabled={state.isBusy}>
-        {given.action}
+        {props.action}
       </button>
     </form>
   );
 }
 
-export function TextField(given: {
+export function TextField(props: {
   readonly id: string;
   readonly name: string;
   readonly label: string;
@@ -50,9 +50,9 @@ export function TextField(given: {
   readonly placeholder?: string;
   readonly list?: string;
 }) {
-  const { label, ...input } = given;
+  const { label, ...input } = props;
   return (
-    <Field for={given.id} label={label}>
+    <Field for={props.id} label={label}>
       <input type="text" {...input} autocomplete="off" />
     </Field>
   );

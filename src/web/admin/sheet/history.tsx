@@ -14,13 +14,13 @@ const maxLines = 4;
 type Undo = ((writes: readonly Written[]) => void) | undefined;
 
 /** Who has changed the plan, and what. Each save can be taken back; later ones stay. */
-export function History(given: {
+export function History(props: {
   readonly objectId: string;
   readonly plans: readonly Plan[];
   readonly changeToken: number;
   readonly onUndo: Undo;
 }) {
-  const { objectId, plans, changeToken } = given;
+  const { objectId, plans, changeToken } = props;
   const [limit, setLimit] = useState(pageSize);
   const found = useLoaded(() => readSaves(objectId, plans, changeToken), `${changeToken}`);
   return (
@@ -41,7 +41,7 @@ export function History(given: {
                   key={`${save.writes.map(({ revision }) => revision)}`}
                   save={save}
                   hasVariants={plans.length > 1}
-                  onUndo={mayUndo ? given.onUndo : undefined}
+                  onUndo={mayUndo ? props.onUndo : undefined}
                 />
               );
             })}

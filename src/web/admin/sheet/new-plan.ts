@@ -21,8 +21,8 @@ export interface EmptyPlan extends PlanName {
   readonly today: string;
 }
 
-export function makeEmptyPlan(org: string, given: EmptyPlan): Plan {
-  const { id, planYear, planName, planType, deductible } = given;
+export function makeEmptyPlan(org: string, fields: EmptyPlan): Plan {
+  const { id, planYear, planName, planType, deductible } = fields;
   const plan = makePlan(org, {
     id,
     planYear: planYear ?? 0,
@@ -39,7 +39,7 @@ export function makeEmptyPlan(org: string, given: EmptyPlan): Plan {
   if (planYear !== undefined) return plan;
   const { planYear: year, validFrom, validTo, benefits, ...undated } = plan;
   const planCostShares = { ...plan.planCostShares, objectId: `${id}:costs` };
-  return { ...undated, objectId: id, creationDate: given.today, planCostShares };
+  return { ...undated, objectId: id, creationDate: fields.today, planCostShares };
 }
 
 /** Returns what all variants of a plan have in common. */

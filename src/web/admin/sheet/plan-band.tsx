@@ -16,7 +16,7 @@ export const BackToPlans = () => (
   </Link>
 );
 
-export function PlanBand(given: {
+export function PlanBand(props: {
   readonly objectId: string;
   readonly plans: readonly Plan[];
   /** Undefined for those who may only read. */
@@ -24,7 +24,7 @@ export function PlanBand(given: {
   /** Whether there are edits, or writes on their way. */
   readonly isPending: boolean;
 }) {
-  const { objectId, plans, onDelete, isPending } = given;
+  const { objectId, plans, onDelete, isPending } = props;
   const plan = plans.find((each) => findVariantOf(each.objectId) === '01') ?? plans[0];
   const title = plan?.planName ?? toShownId(objectId);
   const [failure, setFailure] = useState('');

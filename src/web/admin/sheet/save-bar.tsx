@@ -103,11 +103,11 @@ export function SaveBar({
   );
 }
 
-function Clashes(given: {
+function Clashes(props: {
   readonly of: readonly Clash[];
   readonly onSettle: (clashes: readonly Clash[], keepsMine: boolean) => void;
 }) {
-  const cells = [...groupBy(given.of, ({ field, theirs, to }) => JSON.stringify([field.key, theirs, to]))];
+  const cells = [...groupBy(props.of, ({ field, theirs, to }) => JSON.stringify([field.key, theirs, to]))];
   return (
     <>
       {cells.map(([key, own]) => {
@@ -123,10 +123,10 @@ function Clashes(given: {
               {theirs !== undefined && theirs !== from && ` to ${field.show(theirs)}`} while you were editing.
               Yours is {showValue(field, to)}. Nothing is saved yet.
             </p>
-            <button type="button" onClick={() => given.onSettle(own, false)}>
+            <button type="button" onClick={() => props.onSettle(own, false)}>
               Keep theirs
             </button>
-            <button type="button" onClick={() => given.onSettle(own, true)}>
+            <button type="button" onClick={() => props.onSettle(own, true)}>
               Keep mine
             </button>
           </div>

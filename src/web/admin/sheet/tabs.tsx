@@ -7,7 +7,7 @@ const tabs = { 'Cost sharing': CostTable, Rates: RateTables, 'Name and documents
 
 export type Tab = keyof typeof tabs;
 
-export function Tabs(given: {
+export function Tabs(props: {
   readonly editor: Editor;
   readonly tab: Tab;
   readonly onTab: (tab: Tab) => void;
@@ -15,7 +15,7 @@ export function Tabs(given: {
   readonly onLastYear: ((isShown: boolean) => void) | undefined;
   readonly note: string | undefined;
 }) {
-  const { editor, tab, onLastYear } = given;
+  const { editor, tab, onLastYear } = props;
   const Table = tabs[tab];
   // `Object.keys` forgets the type of the keys.
   const names = Object.keys(tabs) as Tab[];
@@ -28,7 +28,7 @@ export function Tabs(given: {
             type="button"
             class="link"
             aria-pressed={name === tab}
-            onClick={() => given.onTab(name)}
+            onClick={() => props.onTab(name)}
           >
             {name}
           </button>
@@ -40,9 +40,9 @@ export function Tabs(given: {
           </label>
         )}
       </div>
-      {given.note && (
+      {props.note && (
         <p class="callout" role="status">
-          {given.note}
+          {props.note}
         </p>
       )}
       <Table editor={editor} />

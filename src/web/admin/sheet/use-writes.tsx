@@ -38,8 +38,8 @@ export function useWrites(onEnded: (report: Report, done: readonly string[]) => 
 export type Writes = ReturnType<typeof useWrites>;
 
 /** Says what was written, and names each variant that was not. */
-export function WriteReport(given: { readonly writes: Writes; readonly onUndo?: (() => void) | undefined }) {
-  const { report, isBusy, run, undo } = given.writes;
+export function WriteReport(props: { readonly writes: Writes; readonly onUndo?: (() => void) | undefined }) {
+  const { report, isBusy, run, undo } = props.writes;
   const text = useRef<HTMLDivElement>(null);
   // The button that had the focus is gone.
   useLayoutEffect(() => text.current?.focus({ preventScroll: true }), [report]);
@@ -70,7 +70,7 @@ export function WriteReport(given: { readonly writes: Writes; readonly onUndo?: 
           type="button"
           disabled={isBusy}
           onClick={() => {
-            given.onUndo?.();
+            props.onUndo?.();
             void undo(written);
           }}
         >

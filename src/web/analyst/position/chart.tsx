@@ -6,7 +6,7 @@ import { toPremium } from '../../ui/parts.tsx';
 import { nameArea, nameOf, type Row } from './rows.ts';
 
 /** Shows each plan of one metal level as a dot on the line of its rating area. All lines have the same scale. */
-export function PositionChart(given: {
+export function PositionChart(props: {
   readonly title: string;
   readonly subject: string;
   readonly areas: MarketPositions['ratingAreas'];
@@ -14,7 +14,7 @@ export function PositionChart(given: {
   /** Whose plans stand out. */
   readonly insurer: string | undefined;
 }) {
-  const { title, subject, areas, rows, insurer } = given;
+  const { title, subject, areas, rows, insurer } = props;
   const dots = rows.flatMap(({ plan, position }) =>
     position?.premium === undefined ? [] : { ...position, plan, premium: position.premium },
   );

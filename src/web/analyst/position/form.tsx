@@ -15,15 +15,15 @@ const toEntries = (values: readonly (string | number)[]): Entries =>
   values.map((value) => [`${value}`, `${value}`]);
 
 /** Each control is a parameter of the address. */
-export function PositionForm(given: {
+export function PositionForm(props: {
   readonly query: Query;
   readonly choice: Choice;
   readonly options: Options;
   readonly insurers: readonly string[];
 }) {
-  const { query, choice, options } = given;
+  const { query, choice, options } = props;
   const stateCodes = new Set([...options.storedStates.toSorted(), ...Object.keys(states)]);
-  const insurers = [...new Set(given.insurers)].sort((a, b) => a.localeCompare(b));
+  const insurers = [...new Set(props.insurers)].sort((a, b) => a.localeCompare(b));
   return (
     <section class="choose card" aria-label="Choices">
       <Select
@@ -85,7 +85,7 @@ export function PositionForm(given: {
   );
 }
 
-function Select(given: {
+function Select(props: {
   readonly name: Name;
   readonly label: string;
   readonly value: string;
@@ -93,7 +93,7 @@ function Select(given: {
   /** What no longer fits once this has changed. */
   readonly resets?: Changes;
 }) {
-  const { name, label, value, entries, resets } = given;
+  const { name, label, value, entries, resets } = props;
   // A link may have a value that is not on offer.
   const all = entries.some(([each]) => each === value) ? entries : [...entries, ...toEntries([value])];
   return (

@@ -12,8 +12,8 @@ const toPercent = (percent: number) =>
 
 const toRange = (min: string, max: string) => (min === max ? min : `${min} to ${max}`);
 
-export function PositionTable(given: { readonly rows: readonly Row[]; readonly positions: MarketPositions }) {
-  const { market, planYear } = given.positions;
+export function PositionTable(props: { readonly rows: readonly Row[]; readonly positions: MarketPositions }) {
+  const { market, planYear } = props.positions;
   const hasBenchmark = market === 'individual';
   const since = `Since ${planYear - 1}`;
   return (
@@ -31,7 +31,7 @@ export function PositionTable(given: { readonly rows: readonly Row[]; readonly p
           </tr>
         </thead>
         <tbody>
-          {given.rows.map((row) => {
+          {props.rows.map((row) => {
             const { plan, position, stored } = row;
             const { premium, rank, rankedCount, aboveLowest, aboveBenchmark: above } = position ?? {};
             const unknown = premium === undefined ? '–' : 'Unknown';

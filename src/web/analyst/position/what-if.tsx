@@ -7,19 +7,19 @@ import type { Choice } from './choice.ts';
 import { nameArea, nameOf } from './rows.ts';
 
 /** Asks whose rates to change, and by how much. */
-export function WhatIfForm(given: {
+export function WhatIfForm(props: {
   readonly whatIf: Choice['whatIf'];
   readonly insurers: readonly string[];
   /** The one that the table shows, if only one. */
   readonly shown: string | null;
 }) {
-  const { whatIf } = given;
-  const insurers = [...new Set([...given.insurers, whatIf?.issuer ?? []].flat())].sort((a, b) =>
+  const { whatIf } = props;
+  const insurers = [...new Set([...props.insurers, whatIf?.issuer ?? []].flat())].sort((a, b) =>
     a.localeCompare(b),
   );
   const apply = (whatIfIssuer: string, whatIfPercent: string) =>
     navigate(toHref({ whatIfIssuer, whatIfPercent, page: '' }));
-  const chosen = whatIf?.issuer ?? given.shown;
+  const chosen = whatIf?.issuer ?? props.shown;
   if (insurers.length === 0) return null;
   return (
     <form

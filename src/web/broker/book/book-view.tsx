@@ -14,12 +14,12 @@ import { useRenewals } from './use-renewals.ts';
 import { WorkList } from './work-list.tsx';
 
 /** A broker's clients. The title and the address have no name, because the browser's history keeps both. */
-export function BookView(given: {
+export function BookView(props: {
   readonly query: Query;
   /** Offers the plan finder's quote as a workbook. */
   readonly download: ComponentChildren;
 }) {
-  const { query, download } = given;
+  const { query, download } = props;
   useTitle('Clients');
   const open = useList();
   const importing = useImport(open);
@@ -47,13 +47,13 @@ export function BookView(given: {
   );
 }
 
-function Book(given: {
+function Book(props: {
   readonly query: Query;
   readonly open: OpenList;
   readonly importing: ReturnType<typeof useImport>;
   readonly status: string;
 }) {
-  const { query, open } = given;
+  const { query, open } = props;
   const work = useRenewals(open.list);
   const client = open.list.clients.find(({ key }) => query.has('client', `${key}`));
   const [lastOpened, setLastOpened] = useState<number>();
@@ -62,5 +62,5 @@ function Book(given: {
     return <ClientPage key={client.key} client={client} query={query} open={open} work={work.value} />;
   }
   if (query.has('client', 'all')) return <AllProposals query={query} work={work} />;
-  return <WorkList {...given} work={work} lastOpened={lastOpened} />;
+  return <WorkList {...props} work={work} lastOpened={lastOpened} />;
 }

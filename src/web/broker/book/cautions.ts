@@ -64,11 +64,11 @@ const urgent = [
 ];
 
 /** Returns what must be read before the figures. */
-export function listCautions(given: Case): string {
-  const { quote, conclusion } = given;
+export function listCautions(clientCase: Case): string {
+  const { quote, conclusion } = clientCase;
   const { subsidy, assumptions, planYear } = quote;
   const notes = assumptions.filter(({ code }) => urgent.includes(code));
-  const warnings = [say.yearWarning(planYear, toDate(given.today))];
+  const warnings = [say.yearWarning(planYear, toDate(clientCase.today))];
   if (conclusion?.isAllMedicare) return join(...warnings);
   const isExplained = notes.some(({ code }) => code === 'over-income-limit' || code === 'under-income-floor');
   const lacksCredit =
@@ -76,14 +76,14 @@ export function listCautions(given: Case): string {
   const hasMedicare = conclusion !== undefined && conclusion.medicare.length > 0;
   return join(
     ...warnings,
-    hasMedicare && describeMedicare(conclusion, given),
+    hasMedicare && describeMedicare(conclusion, clientCase),
     hasMedicare &&
       t('The tax credit usually ends when Medicare can start, and signing up late can cost a penalty.'),
     conclusion?.lostCredit !== undefined &&
       conclusion.kind !== 'credit-lost' &&
       t('Your tax credit of {amount} a month ends.', { amount: toDollars(conclusion.lostCredit.amount) }),
     lacksCredit && subsidy && say.subsidy(subsidy),
-    ...(conclusion?.changes ?? []).map((change) => describeChange(change, given)),
+    ...(conclusion?.changes ?? []).map((change) => describeChange(change, clientCase)),
     ...(conclusion?.option?.losses ?? []).map((loss) => t(lossTexts[loss])),
     ...notes.map((note) =>
       note.code === 'no-income'

@@ -25,7 +25,7 @@ import { Proposals } from './proposal.tsx';
 import { useRenewals, type Work } from './use-renewals.ts';
 import { findNext, listCalls } from './work.ts';
 
-interface Given {
+interface Props {
   readonly client: SavedClient;
   readonly query: Query;
   readonly open: OpenList;
@@ -34,7 +34,7 @@ interface Given {
 }
 
 /** One client: the proposal, and next to it what only the broker sees. */
-export function ClientPage({ client, query, open, work }: Given) {
+export function ClientPage({ client, query, open, work }: Props) {
   const { key } = client;
   const { planYear } = open.list;
   // After a reload, this client does not wait for all the others.
@@ -151,7 +151,7 @@ function Actions({
   client,
   open,
   row,
-}: Pick<Given, 'client' | 'open'> & { readonly row: Renewed | undefined }) {
+}: Pick<Props, 'client' | 'open'> & { readonly row: Renewed | undefined }) {
   const { key, listed, saved } = client;
   const [query, year] = [findQuery(client, open.list.planYear), findYear(client)];
   // An export names a plan by its insurer's ID, and may leave the county to the ZIP code.

@@ -29,7 +29,7 @@ const icons: Readonly<Record<GroupName, IconName>> = {
 /** Rows of a group: next to the other groups, and each time that the broker asks for more. */
 const [fewRows, manyRows] = [8, 25];
 
-interface Given {
+interface Props {
   readonly groups: readonly WorkGroup[];
   readonly open: OpenList;
   /** Whether the groups are shown with more than their first clients. */
@@ -38,11 +38,11 @@ interface Given {
   readonly lastOpened: number | undefined;
 }
 
-export function ClientTable(given: Given) {
+export function ClientTable(props: Props) {
   const table = useRef<HTMLTableElement>(null);
   useEffect(keepScrollOverReload, []);
   useEffect(
-    () => table.current?.querySelector<HTMLElement>(`[data-key="${given.lastOpened}"] th a`)?.focus(),
+    () => table.current?.querySelector<HTMLElement>(`[data-key="${props.lastOpened}"] th a`)?.focus(),
     [],
   );
   return (
@@ -56,7 +56,7 @@ export function ClientTable(given: Given) {
               'Phone',
               'What to tell them',
               'Monthly now',
-              `In ${given.open.list.planYear}`,
+              `In ${props.open.list.planYear}`,
             ].map((title) => (
               <th key={title} scope="col">
                 {title}
@@ -65,15 +65,15 @@ export function ClientTable(given: Given) {
             <td />
           </tr>
         </thead>
-        {given.groups.map(
-          (group) => group.entries.length > 0 && <Rows key={group.name} {...given} group={group} />,
+        {props.groups.map(
+          (group) => group.entries.length > 0 && <Rows key={group.name} {...props} group={group} />,
         )}
       </table>
     </div>
   );
 }
 
-function Rows({ group, open, isWhole, next, lastOpened }: Given & { readonly group: WorkGroup }) {
+function Rows({ group, open, isWhole, next, lastOpened }: Props & { readonly group: WorkGroup }) {
   const { name, title, text, entries } = group;
   const [most, setMost] = useState(manyRows);
   const limit = isWhole ? most : name === 'no-action' ? 0 : fewRows;

@@ -81,14 +81,14 @@ export function listPlans({ quote: { renewal, picks = [] }, conclusion }: Case):
   ].slice(0, maxPlans);
 }
 
-function describeSaving(option: Option | undefined, given: Case): string | undefined {
+function describeSaving(option: Option | undefined, clientCase: Case): string | undefined {
   if (option?.monthlySaving === undefined) return undefined;
-  const own = given.quote.renewal?.item;
+  const own = clientCase.quote.renewal?.item;
   // The estimate for a plan that lacks a specialty drug is too rough to show.
   if (own && lacksSpecialtyDrug(own)) return t('Your plan does not cover a costly drug of yours.');
-  const { months = 12 } = given.quote;
+  const { months = 12 } = clientCase.quote;
   const period = describePeriod(months);
-  if (findTiming(given).status === 'over')
+  if (findTiming(clientCase).status === 'over')
     return t('Switching would save about {amount} {period}.', {
       period,
       amount: toDollars(option.yearlySaving ?? months * option.monthlySaving),
@@ -146,26 +146,28 @@ function describeSignUp({ isDue, dates }: NewToMedicare, { quote, today }: Case)
     : t('Medicare can start on {start}. Sign-up runs from {first} to {last}.', { start, first, last });
 }
 
-export function describeMedicare({ medicare }: Conclusion, given: Case): string {
-  const name = ({ person, age }: NewToMedicare) => given.names[person] || t('Age {age}', { age });
-  const isAlone = given.request.people.length === 1;
-  return join(...medicare.map((each) => `${isAlone ? '' : `${name(each)}: `}${describeSignUp(each, given)}`));
+export function describeMedicare({ medicare }: Conclusion, clientCase: Case): string {
+  const name = ({ person, age }: NewToMedicare) => clientCase.names[person] || t('Age {age}', { age });
+  const isAlone = clientCase.request.people.length === 1;
+  return join(
+    ...medicare.map((each) => `${isAlone ? '' : `${name(each)}: `}${describeSignUp(each, clientCase)}`),
+  );
 }
 
 function describeOpening(
   conclusion: Conclusion,
   renewal: Renewal,
-  given: Case,
+  clientCase: Case,
 ): { title: string; lead: string } {
   const { kind, option, lostCredit, isAllMedicare, mustChoose, now } = conclusion;
 
   const [premium, offer, saving] = [
     describePremium(conclusion),
     describeOption(option),
-    describeSaving(option, given),
+    describeSaving(option, clientCase),
   ];
   if (isAllMedicare)
-    return { title: t('It’s time to sign up for Medicare.'), lead: describeMedicare(conclusion, given) };
+    return { title: t('It’s time to sign up for Medicare.'), lead: describeMedicare(conclusion, clientCase) };
   if (renewal.hasInsurerLeft || mustChoose) {
     const issuer = renewal.previous.issuer;
     const reason =
@@ -197,10 +199,11 @@ function describeOpening(
   };
 }
 
-export function openLetter(given: Case): { title: string; lead: string } {
-  const { quote, conclusion } = given;
+export function openLetter(clientCase: Case): { title: string; lead: string } {
+  const { quote, conclusion } = clientCase;
   const { renewal, subsidy, picks: [pick] = [], planYear: year } = quote;
-  if (conclusion !== undefined && renewal !== undefined) return describeOpening(conclusion, renewal, given);
+  if (conclusion !== undefined && renewal !== undefined)
+    return describeOpening(conclusion, renewal, clientCase);
   const credit = subsidy && say.subsidy(subsidy);
   if (subsidy?.status === 'other-program')
     return { title: t('A public program probably covers you.'), lead: join(credit) };

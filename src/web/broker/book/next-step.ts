@@ -40,8 +40,8 @@ function describeTiming({ status }: Switching, { quote, today }: Case): string |
   }
 }
 
-export function describeNextStep(given: Case, contact: Contact) {
-  const { quote, conclusion } = given;
+export function describeNextStep(clientCase: Case, contact: Contact) {
+  const { quote, conclusion } = clientCase;
   const renews =
     conclusion?.now !== undefined &&
     !quote.renewal?.hasInsurerLeft &&
@@ -59,8 +59,8 @@ export function describeNextStep(given: Case, contact: Contact) {
   );
   const { reason, earliest, deadline } = findCoverageStart(
     quote.state,
-    toDate(given.today),
-    given.coverageEnds,
+    toDate(clientCase.today),
+    clientCase.coverageEnds,
   );
   if (reason === 'losing-coverage')
     return {
@@ -72,9 +72,9 @@ export function describeNextStep(given: Case, contact: Contact) {
         checkCare,
       ),
     };
-  const switching = findTiming(given);
+  const switching = findTiming(clientCase);
   return {
     title: askToCall(contact, switching.deadline),
-    text: join(describeTiming(switching, given), checkCare, switching.status === 'in-time' && renews),
+    text: join(describeTiming(switching, clientCase), checkCare, switching.status === 'in-time' && renews),
   };
 }

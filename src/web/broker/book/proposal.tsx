@@ -85,13 +85,13 @@ function Speak({ words }: { readonly words: Words }) {
   return null;
 }
 
-function Proposal(given: {
+function Proposal(props: {
   readonly of: Case;
   readonly name: string;
   readonly agency: Agency;
   readonly isPrintOnly: boolean;
 }) {
-  const { of: own, name, agency } = given;
+  const { of: own, name, agency } = props;
   const { quote, conclusion } = own;
   const { title, lead } = openLetter(own);
   const [plans, cautions, step] = [listPlans(own), listCautions(own), describeNextStep(own, agency)];
@@ -108,7 +108,7 @@ function Proposal(given: {
       lead={<Amounts of={lead} />}
       smallPrint={`${describeHousehold(own)}. ${listAssumptions(own, plans)}`}
       isOnePage
-      isPrintOnly={given.isPrintOnly}
+      isPrintOnly={props.isPrintOnly}
     >
       {cautions !== '' && <Note isWarning>{cautions}</Note>}
       {conclusion?.isAllMedicare && <MedicareSteps />}

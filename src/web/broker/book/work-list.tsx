@@ -6,7 +6,7 @@ import { listNotes, listWarnings, toRenewalSheets } from '../../../people-files/
 import { findEnrollment } from '../../../plan/enrollment/enrollment.ts';
 import type { Query } from '../../address/query.ts';
 import { toHref } from '../../navigation/location.ts';
-import { Band, type Conclusion } from '../../ui/band.tsx';
+import { Band, type Headline } from '../../ui/band.tsx';
 import { describeDeadline, toDayName } from '../../ui/deadline.ts';
 import { DownloadButton } from '../../ui/download.tsx';
 import { Icon } from '../../ui/icon.tsx';
@@ -30,7 +30,7 @@ import { ClientTable } from './client-table.tsx';
 import type { useRenewals, Work } from './use-renewals.ts';
 import { findNext, isFound, listCalls } from './work.ts';
 
-interface Given {
+interface Props {
   readonly query: Query;
   readonly open: OpenList;
   readonly importing: ReturnType<typeof useImport>;
@@ -49,7 +49,7 @@ function describeDeadlines({ book: { planYear }, entries }: Work): string {
   return `${text} ${enrollment.daysLeft === 0 ? 'That is today' : `${count(enrollment.daysLeft, 'day')} left`}.`;
 }
 
-function conclude(work: Work): Conclusion {
+function conclude(work: Work): Headline {
   const calls = listCalls(work.groups, null);
   const done = calls.filter(({ isDone }) => isDone).length;
   const left = calls.length - done;
@@ -75,8 +75,8 @@ function toRenewals({ book, entries }: Work): Renewals {
   return { book, rows };
 }
 
-export function WorkList(given: Given) {
-  const { query, open, importing, work } = given;
+export function WorkList(props: Props) {
+  const { query, open, importing, work } = props;
   const [search, setSearch] = useState('');
   const { groups = [] } = work.value ?? {};
   const chosen = groups.find(({ name }) => query.has('group', name));
@@ -151,7 +151,7 @@ export function WorkList(given: Given) {
           <MissingClients open={open} />
           {importing.isOpen && <ImportForm of={importing} open={open} />}
           <p role="status">
-            {isSearching ? `${count(found, 'client')} found.` : importing.status || given.status}
+            {isSearching ? `${count(found, 'client')} found.` : importing.status || props.status}
           </p>
           {work.value === undefined && work.error === undefined ? (
             <progress aria-label="Quoted clients" value={work.progress} max={total} />
@@ -166,7 +166,7 @@ export function WorkList(given: Given) {
                       open={open}
                       isWhole={isSearching || chosen !== undefined}
                       next={next}
-                      lastOpened={given.lastOpened}
+                      lastOpened={props.lastOpened}
                     />
                   )}
                   <About work={value} />
@@ -175,7 +175,7 @@ export function WorkList(given: Given) {
             </Loaded>
           )}
         </div>
-        <Tools {...given} />
+        <Tools {...props} />
       </div>
     </div>
   );
@@ -204,7 +204,7 @@ function About({ work }: { readonly work: Work }) {
   );
 }
 
-function Tools({ open, importing, work: { value: work } }: Given) {
+function Tools({ open, importing, work: { value: work } }: Props) {
   const { list } = open;
   const showForm = () => {
     importing.change({ isOpen: true });

@@ -9,7 +9,7 @@ const exampleZipCode = '77002';
 const kinds = { 'small-group': 'Small-group plans', ichra: 'Individual coverage HRA (ICHRA)' } as const;
 
 /** Asks for a census, and for what the employer offers. */
-export function CensusForm(given: {
+export function CensusForm(props: {
   readonly inputs: Inputs;
   /** Those of the employer's place, if it has several. */
   readonly counties: readonly Place[];
@@ -19,7 +19,7 @@ export function CensusForm(given: {
   readonly onChange: (changes: Partial<Inputs>) => void;
   readonly onSubmit: () => void;
 }) {
-  const { inputs, counties, onChange } = given;
+  const { inputs, counties, onChange } = props;
   const bind = (name: 'effectiveDate' | 'allowance' | 'place' | 'county') => ({
     id: name,
     required: true,
@@ -33,7 +33,7 @@ export function CensusForm(given: {
       aria-label="Census and offer"
       onSubmit={(event) => {
         event.preventDefault();
-        given.onSubmit();
+        props.onSubmit();
       }}
     >
       <FilePicker
@@ -101,21 +101,21 @@ export function CensusForm(given: {
             />
           </>
         )}
-        <button type="submit" class={given.isQuoted ? undefined : 'go'} aria-disabled={given.isBusy}>
-          {given.isBusy ? 'Quoting…' : 'Get quote'}
+        <button type="submit" class={props.isQuoted ? undefined : 'go'} aria-disabled={props.isBusy}>
+          {props.isBusy ? 'Quoting…' : 'Get quote'}
         </button>
       </div>
     </form>
   );
 }
 
-function ShareField(given: {
+function ShareField(props: {
   readonly name: string;
   readonly label: string;
   readonly share: Share;
   readonly onChange: (share: Share) => void;
 }) {
-  const { name, label, share, onChange } = given;
+  const { name, label, share, onChange } = props;
   return (
     <Field for={name} label={label}>
       <div class="amount">

@@ -31,7 +31,7 @@ import { Metal, toPremium } from '../../ui/parts.tsx';
 import { type Column, showAmount, showBoth, Table } from '../../ui/table.tsx';
 import { maxProposed, toLongDay } from './proposal.tsx';
 
-interface Given {
+interface Props {
   readonly report: Report;
   /** The plans for the proposal. */
   readonly proposed: readonly GroupQuoteItem[];
@@ -63,8 +63,8 @@ export function ResultBand({ report, canPrint }: { readonly report: Report; read
   );
 }
 
-export function CensusResult(given: Given) {
-  const { report } = given;
+export function CensusResult(props: Props) {
+  const { report } = props;
   const { quote, terms } = report;
   const [problems, medicare] = [listProblems(report), describeMedicare(report)];
   return (
@@ -93,7 +93,7 @@ export function CensusResult(given: Given) {
       {quote.kind === 'ichra' ? (
         <Table columns={ichraColumns} items={listLines(report)} />
       ) : (
-        <Plans {...given} />
+        <Plans {...props} />
       )}
       <div class="assumptions">
         <h2>About this quote</h2>
@@ -141,7 +141,7 @@ const shareColumns: readonly Column<ReturnType<typeof listShares>[number]>[] = [
   ['Employee pays', ({ employeeCost }) => <b>{toPremium(employeeCost)}</b>],
 ];
 
-function Plans({ report: { census, quote }, proposed, onPropose }: Given) {
+function Plans({ report: { census, quote }, proposed, onPropose }: Props) {
   const { items = [] } = quote;
   const [chosen, setChosen] = useState(0);
   const plan = items[chosen];

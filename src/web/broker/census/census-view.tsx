@@ -104,12 +104,12 @@ function listProposed(report: Report | undefined, ids: State['proposed']): Group
   return all.filter(({ objectId }) => ids?.includes(objectId) ?? true).slice(0, maxProposed);
 }
 
-function Review(given: {
+function Review(props: {
   readonly inputs: Inputs;
   readonly source: Source;
   readonly onChange: (source: Source) => void;
 }) {
-  const { inputs, source, onChange } = given;
+  const { inputs, source, onChange } = props;
   const read = useLoaded(() => readFile(inputs, source), toReadingKey(inputs));
   return <ColumnReview of={read} source={source} purpose={inputs.kind} onChange={onChange} />;
 }

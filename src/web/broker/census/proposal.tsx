@@ -42,9 +42,9 @@ interface Proposed {
 
 /** A group quote as a document for the employer, which only paper shows, and the fields for its names. */
 export function EmployerProposal(
-  given: Proposed & { readonly employer: string; readonly onName: (employer: string) => void },
+  props: Proposed & { readonly employer: string; readonly onName: (employer: string) => void },
 ) {
-  const { report, plans, employer } = given;
+  const { report, plans, employer } = props;
   const { quote, terms } = report;
   const letterhead = useAgency();
   const { agency } = letterhead;
@@ -70,7 +70,7 @@ export function EmployerProposal(
           id="employer"
           label="Employer’s name on the proposal"
           value={employer}
-          onInput={given.onName}
+          onInput={props.onName}
         />
         <AgencyForm of={letterhead} />
       </section>
@@ -103,11 +103,11 @@ export function EmployerProposal(
   );
 }
 
-function Row(given: { readonly name: ComponentChildren; readonly cells: readonly ComponentChildren[] }) {
+function Row(props: { readonly name: ComponentChildren; readonly cells: readonly ComponentChildren[] }) {
   return (
     <tr>
-      <th scope="row">{given.name}</th>
-      {given.cells.map((cell, at) => (
+      <th scope="row">{props.name}</th>
+      {props.cells.map((cell, at) => (
         <td key={at}>{cell}</td>
       ))}
     </tr>

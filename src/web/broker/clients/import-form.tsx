@@ -82,12 +82,12 @@ export function useImport(open: OpenList) {
   return { ...state, read, book, change, take, choose, reset: () => setState(start) };
 }
 
-interface Given {
+interface Props {
   readonly of: ReturnType<typeof useImport>;
   readonly open: OpenList;
 }
 
-export function ImportForm({ of: importing, open }: Given) {
+export function ImportForm({ of: importing, open }: Props) {
   const { source, year, book, error, change } = importing;
   const isEmpty = open.list.clients.length === 0;
   return (
@@ -130,7 +130,7 @@ export function ImportForm({ of: importing, open }: Given) {
   );
 }
 
-function Review({ of: { read, change }, source }: Pick<Given, 'of'> & { readonly source: Source }) {
+function Review({ of: { read, change }, source }: Pick<Props, 'of'> & { readonly source: Source }) {
   if (read.value === undefined && !read.isOld) return <p role="alert">Enter a year with four digits.</p>;
   return (
     <ColumnReview
@@ -142,7 +142,7 @@ function Review({ of: { read, change }, source }: Pick<Given, 'of'> & { readonly
   );
 }
 
-function Preview({ of: importing, open, book }: Given & { readonly book: Book }) {
+function Preview({ of: importing, open, book }: Props & { readonly book: Book }) {
   const update = useMemo(() => importBook(open.list, book, findToday()), [open.list, book]);
   const parts = {
     Added: update.added.map(nameClient),

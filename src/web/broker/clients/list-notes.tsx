@@ -10,7 +10,7 @@ import { keepMissing, removeClients } from './changes.ts';
 import { type ClientList, writeList } from './list.ts';
 import type { OpenList } from './use-list.ts';
 
-interface Given {
+interface Props {
   readonly open: OpenList;
 }
 
@@ -27,7 +27,7 @@ export function DownloadCopy({ list }: { readonly list: ClientList }) {
   return <Action text="Download a copy" onClick={save} />;
 }
 
-export function Forget({ open, onForgotten }: Given & { readonly onForgotten?: () => void }) {
+export function Forget({ open, onForgotten }: Props & { readonly onForgotten?: () => void }) {
   const forget = () => {
     if (!confirm('Delete all clients and your notes from this browser? This cannot be undone.')) return;
     open.act((store) => store.forget());
@@ -36,7 +36,7 @@ export function Forget({ open, onForgotten }: Given & { readonly onForgotten?: (
   return <Action text="Forget the list" onClick={forget} />;
 }
 
-export function StorageFault({ open }: Given) {
+export function StorageFault({ open }: Props) {
   if (open.fault === undefined) return null;
   return (
     <div role="alert" class="screen">
@@ -47,7 +47,7 @@ export function StorageFault({ open }: Given) {
   );
 }
 
-export function KeepQuestion({ open }: Given) {
+export function KeepQuestion({ open }: Props) {
   if (open.isKept || open.fault !== undefined) return null;
   return (
     <Note text="This list is gone when you close this tab. If you keep it, anyone who uses this browser can see it.">
@@ -56,7 +56,7 @@ export function KeepQuestion({ open }: Given) {
   );
 }
 
-export function NewYear({ open }: Given) {
+export function NewYear({ open }: Props) {
   const planYear = findShoppingYear(new Date());
   if (planYear <= open.list.planYear) return null;
   return (
@@ -68,7 +68,7 @@ export function NewYear({ open }: Given) {
   );
 }
 
-export function MissingClients({ open }: Given) {
+export function MissingClients({ open }: Props) {
   const missing = open.list.clients.filter(({ isMissing }) => isMissing);
   if (missing.length === 0) return null;
   const keys = new Set(missing.map(({ key }) => key));
@@ -85,7 +85,7 @@ export function MissingClients({ open }: Given) {
   );
 }
 
-export function EarlierClients({ open: { earlier, act } }: Given) {
+export function EarlierClients({ open: { earlier, act } }: Props) {
   if (earlier === undefined) return null;
   const remove = () =>
     confirm('Delete the clients of the earlier version? This cannot be undone.') &&

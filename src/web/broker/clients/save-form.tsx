@@ -19,13 +19,13 @@ function describeHousehold(query: Query): string {
 }
 
 /** Saves the household that the plan finder had: as a new client, or as the one from whom the finder was opened. */
-export function SaveForm(given: {
+export function SaveForm(props: {
   readonly query: Query;
   readonly open: OpenList;
   readonly onSaved: (status: string) => void;
   readonly download: ComponentChildren;
 }) {
-  const { query, open } = given;
+  const { query, open } = props;
   const opened = open.list.clients.find(({ key }) => query.has('client', `${key}`));
   // A list that is only in the tab stays there until the broker says otherwise.
   const keeps = open.isKept || open.list.clients.length === 0;
@@ -37,7 +37,7 @@ export function SaveForm(given: {
     const household = toQuery({ view: '', page: '', plan: '', client: '', clientName: '', group: '' }, query);
     const saved = { query: `${household}`, savedOn: findToday() };
     const isStored = open.change((list) => saveHousehold(list, known?.key, name, saved), keeps);
-    given.onSaved(isStored ? `${name} is saved.` : '');
+    props.onSaved(isStored ? `${name} is saved.` : '');
     navigate(isOpened ? `#view=clients&client=${opened.key}` : '#view=clients', 'replaceState');
   };
   return (
@@ -68,7 +68,7 @@ export function SaveForm(given: {
             Save
           </button>
           <a href="#view=clients">All clients</a>
-          {given.download}
+          {props.download}
         </div>
         <small>
           {keeps

@@ -3,28 +3,28 @@ import { saveHousehold } from './changes.ts';
 import { released, releasedQuery } from './list.fixture.ts';
 import { createStore } from './storage.ts';
 
-function makeShelf(initial = {}) {
+function makeStorage(initial = {}) {
   const items = new Map<string, string>(Object.entries(initial));
-  const shelf = {
+  const storage = {
     items,
     isFull: false,
     getItem: (name) => items.get(name) ?? null,
     removeItem: (name) => void items.delete(name),
     setItem(name, text) {
-      if (shelf.isFull) throw new DOMException('full', 'QuotaExceededError');
+      if (storage.isFull) throw new DOMException('full', 'QuotaExceededError');
       items.set(name, text);
     },
   };
-  return shelf;
+  return storage;
 }
 
-const openTab = (site, tab = makeShelf()) => createStore('list', (place) => (place === 'tab' ? tab : site));
+const openTab = (site, tab = makeStorage()) => createStore('list', (place) => (place === 'tab' ? tab : site));
 const add = (name: string) => (list) =>
   saveHousehold(list, undefined, name, { query: 'age=40', savedOn: '2026-11-27' });
 const names = (store) => store.read().list.clients.map(({ name }) => name);
 
 test('a list outlasts a reload, but the tab only on request, and can be forgotten', () => {
-  const [site, tab] = [makeShelf(), makeShelf()];
+  const [site, tab] = [makeStorage(), makeStorage()];
   openTab(site, tab).change(add('Al'));
   const store = openTab(site, tab);
   expect([names(store), store.read().isKept, site.items.size]).toEqual([['Al'], false, 0]);
@@ -35,7 +35,7 @@ test('a list outlasts a reload, but the tab only on request, and can be forgotte
 });
 
 test('two tabs lose none of each other’s clients', () => {
-  const site = makeShelf();
+  const site = makeStorage();
   const [one, other] = [openTab(site), openTab(site)];
   one.change(add('Al'));
   other.change(add('Bo'), true);
@@ -45,7 +45,7 @@ test('two tabs lose none of each other’s clients', () => {
 });
 
 test('a full storage is said, and the change is stored once there is room', () => {
-  const site = makeShelf();
+  const site = makeStorage();
   const store = openTab(site);
   store.change(add('Al'), true);
   site.isFull = true;
@@ -71,7 +71,7 @@ test('a denied storage is said, and the list works in memory', () => {
 });
 
 test.each(['{', '{"format":"planbase-clients","version":3}'])('%s is never overwritten', (list) => {
-  const site = makeShelf({ list });
+  const site = makeStorage({ list });
   const store = openTab(site);
   expect([store.change(add('Al')), store.change(add('Bo'), true)]).toEqual([false, false]);
   expect([site.items.get('list'), store.read().fault]).toEqual([
@@ -81,7 +81,7 @@ test.each(['{', '{"format":"planbase-clients","version":3}'])('%s is never overw
 });
 
 test('the clients of release 06dd27fa move whole and once, and stay where they are until that has worked', () => {
-  const site = makeShelf({ 'planbase-clients': JSON.stringify(released) });
+  const site = makeStorage({ 'planbase-clients': JSON.stringify(released) });
   const store = openTab(site);
   site.isFull = true;
   store.moveEarlier();

@@ -9,7 +9,7 @@ import { type ClientList, parseList, startList, writeList } from './list.ts';
 
 export type Change = (list: ClientList) => ClientList;
 
-type Shelf = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
+type BrowserStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 
 export interface Stored {
   readonly list: ClientList;
@@ -29,7 +29,7 @@ const toFault = (error: unknown): string =>
     : 'This browser’s storage is blocked or full.';
 
 /** @param open throws if the browser denies access */
-export function createStore(name: string, open: (place: 'tab' | 'site') => Shelf) {
+export function createStore(name: string, open: (place: 'tab' | 'site') => BrowserStorage) {
   let unsaved: Change[] = [];
   let writeFault: string | undefined;
   let wantsKept = false;

@@ -20,19 +20,19 @@ interface Read {
   readonly leftOut?: readonly LeftOut[];
 }
 
-interface Given {
+interface Props {
   readonly source: Source;
   readonly purpose: Purpose;
   readonly onChange: (source: Source) => void;
 }
 
 /** Shows how each column of a file was read, and lets the user correct it. */
-export function ColumnReview({ of, ...given }: Given & { readonly of: Loading<Read> }) {
+export function ColumnReview({ of, ...props }: Props & { readonly of: Loading<Read> }) {
   // After a failure, the last value is that of another file.
   const current = of.error === undefined ? of : { ...of, value: undefined };
   return (
     <div class="review screen">
-      <Loaded of={current}>{(read) => <Columns {...given} read={read} />}</Loaded>
+      <Loaded of={current}>{(read) => <Columns {...props} read={read} />}</Loaded>
     </div>
   );
 }
@@ -42,7 +42,7 @@ function Columns({
   source,
   purpose,
   onChange,
-}: Given & { readonly read: Read }) {
+}: Props & { readonly read: Read }) {
   const correct = (correction: Correction) =>
     onChange(toSource(source.file, mergeCorrections(source.corrections, [correction])));
   const hasQuestions = review.columns.some(({ question }) => question);
@@ -115,15 +115,15 @@ function Remember({ review, onReset }: { readonly review: Review; readonly onRes
 
 type Correct = (correction: Correction) => void;
 
-function Column(given: {
+function Column(props: {
   readonly column: ReviewedColumn;
   readonly purpose: Purpose;
   readonly correct: Correct;
 }) {
-  const { column, correct } = given;
+  const { column, correct } = props;
   const { header, meaning, source, question, values } = column;
   const meanings = new Set(
-    [...listMeanings(given.purpose), meaning ?? [], question?.suggestion ?? []].flat(),
+    [...listMeanings(props.purpose), meaning ?? [], question?.suggestion ?? []].flat(),
   );
   return (
     <tr class={question && 'note'}>
@@ -166,19 +166,19 @@ function Column(given: {
   );
 }
 
-function Value(given: {
+function Value(props: {
   readonly column: ReviewedColumn;
   readonly value: ReviewedValue;
   readonly correct: Correct;
 }) {
-  const { header, choices } = given.column;
-  const { text, readAs = '', isUnreadable, isCorrected } = given.value;
+  const { header, choices } = props.column;
+  const { text, readAs = '', isUnreadable, isCorrected } = props.value;
   const shown = <span class={isUnreadable ? 'value warn' : 'value'}>{text || '(blank)'}</span>;
   if (choices === undefined && !isUnreadable && !isCorrected) return shown;
   const control = {
     'aria-label': `Read ${text || 'a blank'} in ${header} as`,
     onChange: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) =>
-      given.correct({ header, value: text, meaning: currentTarget.value }),
+      props.correct({ header, value: text, meaning: currentTarget.value }),
   };
   return (
     <>

@@ -1,7 +1,7 @@
 import { saveFile } from '../../ui/worker/ask.ts';
 
 /** Takes a file that is chosen or dropped, or the example. */
-export function FilePicker(given: {
+export function FilePicker(props: {
   readonly file: File | undefined;
   readonly label: string;
   readonly hint: string;
@@ -12,7 +12,7 @@ export function FilePicker(given: {
   readonly isPrimary?: boolean;
   readonly onChoose: (file: File) => void;
 }) {
-  const { file, example } = given;
+  const { file, example } = props;
   const choose = async (chosen: File | undefined) => {
     if (chosen === undefined) return;
     // It is read again after each correction, and a browser refuses that once the file on disk has changed.
@@ -20,7 +20,7 @@ export function FilePicker(given: {
       (bytes) => new File([bytes], chosen.name),
       () => chosen,
     );
-    given.onChoose(copy);
+    props.onChoose(copy);
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the button inside does the same
@@ -32,19 +32,19 @@ export function FilePicker(given: {
         void choose(event.dataTransfer?.files[0]);
       }}
     >
-      {file === undefined ? <span>{given.hint}</span> : <b>{file.name}</b>}
-      <button class="link push" type="button" onClick={() => given.onChoose(example)}>
+      {file === undefined ? <span>{props.hint}</span> : <b>{file.name}</b>}
+      <button class="link push" type="button" onClick={() => props.onChoose(example)}>
         Use an example
       </button>
       <button class="link" type="button" onClick={() => saveFile(example, example.name)}>
         Save the example
       </button>
-      <label class={given.isPrimary ? 'button go' : 'button'}>
-        {given.label}{' '}
+      <label class={props.isPrimary ? 'button go' : 'button'}>
+        {props.label}{' '}
         <input
           class="hide"
           type="file"
-          accept={['.xlsx,.csv,.tsv,.txt', given.accepts ?? []].flat().join()}
+          accept={['.xlsx,.csv,.tsv,.txt', props.accepts ?? []].flat().join()}
           required={file === undefined}
           onChange={async ({ currentTarget }) => {
             await choose(currentTarget.files?.[0]);

@@ -37,9 +37,9 @@ export function Compare({ query }: { readonly query: Query }) {
 }
 
 function Comparison(
-  given: { readonly query: Query; readonly ids: readonly string[] } & Awaited<ReturnType<typeof load>>,
+  props: { readonly query: Query; readonly ids: readonly string[] } & Awaited<ReturnType<typeof load>>,
 ) {
-  const { query, ids, plans, renewal } = given;
+  const { query, ids, plans, renewal } = props;
   const [printout, setPrintout] = useState({ client: query.get('clientName') ?? '', isComplete: false });
   const letterhead = useAgency();
   const quote = findNewestQuote(plans);

@@ -1,6 +1,6 @@
 import { splitName } from '../../../plan/plan-name.ts';
 import type { Plan } from '../../../plan/types.ts';
-import type { Offer } from '../finder/quotes.ts';
+import type { QuotedPlan } from '../finder/quotes.ts';
 
 /** One of the plans of a comparison. */
 export interface Compared {
@@ -9,7 +9,7 @@ export interface Compared {
   readonly name: string;
   readonly plan: Plan;
   /** Undefined without a shopper, or if they cannot buy the plan. */
-  readonly offer: Offer | undefined;
+  readonly offer: QuotedPlan | undefined;
   /** The same plan a year earlier. */
   readonly earlier: Plan | undefined;
 }

@@ -4,11 +4,11 @@ import { toDollars } from '../../../plan/care/cost-sharing.ts';
 import { findTradeOff } from '../../../plan/expected/trade-off.ts';
 import { toYearCosts } from '../../../plan/expected/year-costs.ts';
 import { t, toList } from '../../messages/language.ts';
-import type { Conclusion } from '../../ui/band.tsx';
+import type { Headline } from '../../ui/band.tsx';
 import { describePeriod } from '../../ui/period.ts';
 import { type Compared, toShortName } from './compared.ts';
 
-export interface Verdict extends Conclusion {
+export interface Verdict extends Headline {
   /** The plan that the title names. */
   readonly named: Compared | undefined;
   /** By which rule a plan stands out. */

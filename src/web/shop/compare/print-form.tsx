@@ -11,12 +11,12 @@ export interface Printout {
 }
 
 /** Prints a comparison. Brokers can add their letterhead. The names are sent nowhere. */
-export function PrintForm(given: {
+export function PrintForm(props: {
   readonly printout: Printout;
   readonly letterhead: ReturnType<typeof useAgency>;
   readonly onChange: (printout: Printout) => void;
 }) {
-  const { printout, letterhead, onChange } = given;
+  const { printout, letterhead, onChange } = props;
   const field = (name: keyof Letterhead, label: string) => (
     <NameField
       id={`agency-${name}`}

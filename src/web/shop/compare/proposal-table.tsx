@@ -7,7 +7,7 @@ import { say, t, toServiceName } from '../../messages/language.ts';
 import { describeLevel } from '../../messages/levels.ts';
 import { toPremium } from '../../ui/parts.tsx';
 import { isBeforeCredit } from '../finder/notes.tsx';
-import type { Offer } from '../finder/quotes.ts';
+import type { QuotedPlan } from '../finder/quotes.ts';
 import { type Compared, toShortName } from './compared.ts';
 import type { Cell, Comparison } from './rows.ts';
 
@@ -66,7 +66,7 @@ export function chooseServices({ services, people }: Shopper, rows: Comparison, 
 }
 
 export function Premiums({ plans }: { readonly plans: readonly Compared[] }) {
-  const afterCredit = (offer: Offer | undefined, name: 'credit' | 'netPremium') => {
+  const afterCredit = (offer: QuotedPlan | undefined, name: 'credit' | 'netPremium') => {
     if (offer === undefined) return '–';
     const { subsidy } = offer.quote;
     return subsidy !== undefined && subsidy.credit === undefined ? t('Unknown') : toPremium(offer.item[name]);
@@ -95,16 +95,16 @@ export function Premiums({ plans }: { readonly plans: readonly Compared[] }) {
   );
 }
 
-function PlanRow(given: {
+function PlanRow(props: {
   readonly name: string;
   readonly plans: readonly Compared[];
   readonly children: (plan: Compared) => ComponentChildren;
 }) {
   return (
     <tr>
-      <th scope="row">{given.name}</th>
-      {given.plans.map((each) => (
-        <td key={each.id}>{given.children(each)}</td>
+      <th scope="row">{props.name}</th>
+      {props.plans.map((each) => (
+        <td key={each.id}>{props.children(each)}</td>
       ))}
     </tr>
   );

@@ -45,11 +45,11 @@ interface ProposalProps extends Printout {
 }
 
 /** The comparison as a document for a client, which only paper shows. */
-export function Proposal(given: ProposalProps) {
-  const { query, plans, rows, renewal, verdict, agency } = given;
+export function Proposal(props: ProposalProps) {
+  const { query, plans, rows, renewal, verdict, agency } = props;
   const quote = findNewestQuote(plans);
   const { shown, leftOut } = chooseServices(readShopper(query), rows, plans);
-  const client = given.client.trim();
+  const client = props.client.trim();
   const subject = [
     quote === undefined ? t('Plan comparison') : t('Coverage proposal for {year}', { year: quote.planYear }),
     client && `${t('Prepared for')} ${client}`,
@@ -85,7 +85,7 @@ export function Proposal(given: ProposalProps) {
         {quote && <small>{describeHousehold(query, quote)}</small>}
         <Warnings plans={plans.map(({ plan }) => plan)} texts={listWarnings(plans)} />
         {renewal && <p>{[say.renewal(renewal), ...listDrugChanges(renewal)].join(' ')}</p>}
-        {hasBars && <Bars {...given} />}
+        {hasBars && <Bars {...props} />}
         <table>
           <Heads plans={plans} />
           {quote !== undefined && <Premiums plans={plans} />}
@@ -96,7 +96,7 @@ export function Proposal(given: ProposalProps) {
         <div class="documents">
           {t('This page shows in-network costs only.')}
           {leftOut > 0 && ` ${t('Benefits not shown: {count}.', { count: leftOut })}`}{' '}
-          {given.isComplete ? t('The complete comparison follows.') : t('Each plan’s SBC has the details.')}
+          {props.isComplete ? t('The complete comparison follows.') : t('Each plan’s SBC has the details.')}
           <SbcLinks
             plans={plans.map((each) => ({
               name: toShortName(each, plans),
@@ -108,7 +108,7 @@ export function Proposal(given: ProposalProps) {
           <Enroll quote={quote} agency={agency} loss={toLoss(query, quote, renewal)} />
         )}
       </Paper>
-      {given.isComplete && (
+      {props.isComplete && (
         <Paper
           {...paper}
           title={t('What you pay for care')}

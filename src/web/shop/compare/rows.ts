@@ -17,7 +17,7 @@ import { listTerms } from '../../ui/service-terms.ts';
 import { describeCoverage, describeDrugList, listDrugTerms, nameOwnDrug } from '../drugs/words.ts';
 import { listDataWarnings, listOfferNotes } from '../finder/notes.tsx';
 import { listTraits } from '../finder/offer-card.tsx';
-import type { Offer } from '../finder/quotes.ts';
+import type { QuotedPlan } from '../finder/quotes.ts';
 import { listFigures } from '../plan/figures.ts';
 import { type Compared, toShortName } from './compared.ts';
 
@@ -63,7 +63,7 @@ interface Value {
 }
 
 /** Returns undefined if it has nothing to say about a plan without an offer. */
-type Read = (given: { readonly plan: Plan; readonly offer?: Offer | undefined }) => Value | undefined;
+type Read = (source: { readonly plan: Plan; readonly offer?: QuotedPlan | undefined }) => Value | undefined;
 
 /** Returns what plans cost and what members pay for care, by group. */
 export function listRows(query: Query, plans: readonly Compared[]): Comparison {
@@ -176,23 +176,23 @@ export function listCaveats(plans: readonly Compared[]): string[] {
 /** Says what all care outside the network costs; undefined if prices differ. */
 function summarizeOutside(plan: Plan): Value | undefined {
   const covered = listServices(plan).filter((service) => service.covered);
-  const given = covered.filter((service) => findOutside(service) !== undefined);
+  const stated = covered.filter((service) => findOutside(service) !== undefined);
   const missing = covered.filter((service) => findOutside(service) === undefined);
   const [text = t('No prices given'), ...others] = new Set(
-    given.map((service) => say.price(findOutside(service) ?? {})),
+    stated.map((service) => say.price(findOutside(service) ?? {})),
   );
   if (others.length > 0) return undefined;
   return {
     text,
     notes:
-      given.length === 0
+      stated.length === 0
         ? []
         : missing.map((each) => t('{name}: no price given', { name: say.benefit(each) })),
   };
 }
 
 /** In an earlier year, people have other positions if a child was not born yet. */
-function toDrugValue({ rxcui, person }: QuotedDrug, offer: Offer | undefined): Value | undefined {
+function toDrugValue({ rxcui, person }: QuotedDrug, offer: QuotedPlan | undefined): Value | undefined {
   const same = offer?.item.drugs?.filter((each) => each.rxcui === rxcui);
   const drug = same?.find((each) => each.person === person) ?? same?.[0];
   return (

@@ -8,13 +8,13 @@ import { type Compared, toShortName } from './compared.ts';
 import type { Cell, Comparison } from './rows.ts';
 
 /** Plans side by side. Only their names stay while the rows scroll, so that a phone has room for the prices. */
-export function Table(given: {
+export function Table(props: {
   readonly plans: readonly Compared[];
   readonly rows: Comparison;
   readonly ids: readonly string[];
 }) {
-  const { plans, ids } = given;
-  const { costs, drugs, mainCare, otherCare, network, about } = given.rows;
+  const { plans, ids } = props;
+  const { costs, drugs, mainCare, otherCare, network, about } = props.rows;
   const groups = [
     { group: t('What it costs'), rows: costs },
     { group: t('Prescription drugs'), rows: drugs },

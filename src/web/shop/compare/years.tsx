@@ -23,12 +23,12 @@ export function toTag(each: Compared, verdict: Verdict | undefined, renewal: Ren
 }
 
 /** The year of each plan that has a premium, on one scale. */
-export function Years(given: {
+export function Years(props: {
   readonly plans: readonly Compared[];
   readonly verdict: Verdict | undefined;
   readonly renewal: Renewal | undefined;
 }) {
-  const { plans, verdict, renewal } = given;
+  const { plans, verdict, renewal } = props;
   const items = plans.flatMap(({ offer }) => offer?.item ?? []);
   if (items.every(({ expectedYearlyCost }) => expectedYearlyCost === undefined)) return null;
   const scale = toScale(items);

@@ -18,13 +18,13 @@ interface Taker {
 const names = new Map<string, string>();
 
 /** Asks which drugs each person takes. */
-export function MyDrugs(given: {
+export function MyDrugs(props: {
   readonly takers: readonly Taker[];
   readonly quote: Quote | undefined;
   readonly onChange: (index: number, drugs: readonly Prescription[]) => void;
 }) {
-  const { quote, onChange: change } = given;
-  const quoted = given.takers.map(({ index, age, drugs = [] }) => ({ index, age, drugs }));
+  const { quote, onChange: change } = props;
+  const quoted = props.takers.map(({ index, age, drugs = [] }) => ({ index, age, drugs }));
   const [chosen, setChosen] = useState<number>();
   const priced = (quote?.picks?.[0]?.item ?? quote?.items[0])?.drugs ?? [];
   const toName = (rxcui: string) =>
@@ -77,18 +77,18 @@ export function MyDrugs(given: {
   );
 }
 
-function DrugEntry(given: {
+function DrugEntry(props: {
   readonly name: string;
   readonly drug: Prescription;
   readonly onChange: (drug: Prescription) => void;
   readonly onRemove: () => void;
 }) {
-  const { name, drug } = given;
+  const { name, drug } = props;
   const change = (property: 'fills' | 'price', input: HTMLInputElement) => {
     if (!input.reportValidity()) return;
     const { [property]: _, ...rest } = drug;
     const value = property === 'price' ? readAmount(input.value) : input.valueAsNumber;
-    given.onChange(value === undefined ? rest : { ...rest, [property]: value });
+    props.onChange(value === undefined ? rest : { ...rest, [property]: value });
   };
   return (
     <li class="drug">
@@ -124,7 +124,7 @@ function DrugEntry(given: {
           </small>
         </div>
       </details>
-      <button type="button" class="plain" onClick={given.onRemove}>
+      <button type="button" class="plain" onClick={props.onRemove}>
         {t('Remove')}
         <span class="hide"> {name}</span>
       </button>

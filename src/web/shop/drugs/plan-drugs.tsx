@@ -13,19 +13,19 @@ import {
 } from './words.ts';
 
 /** The household's drugs in one plan: one line, and the details after a tap. */
-export function PlanDrugs(given: {
+export function PlanDrugs(props: {
   readonly item: QuoteItem;
   readonly isOpen?: boolean;
   readonly onAddPrice?: () => void;
 }) {
-  const { item, onAddPrice } = given;
+  const { item, onAddPrice } = props;
   const { drugs, documents } = item;
   if (drugs === undefined) return null;
   const formulary = documents?.['formulary'];
   const hasGap = drugs.some((drug) => isUncovered(drug) || drug.coverage !== 'listed');
   const needsPrice = drugs.some(({ costUnknownReason }) => costUnknownReason === 'needs-price');
   return (
-    <details class={hasGap ? 'drugs fold gap' : 'drugs fold'} open={given.isOpen === true}>
+    <details class={hasGap ? 'drugs fold gap' : 'drugs fold'} open={props.isOpen === true}>
       <summary class={hasGap ? 'warn' : undefined}>
         <Icon of={hasGap ? 'warn' : 'pill'} />
         <span class="hide">{t('Prescription drugs')}: </span>

@@ -1,13 +1,13 @@
 /** What the calendar allows, in full. */
 import type { Enrollment } from '../../../plan/enrollment/enrollment.ts';
 import { t } from '../../messages/language.ts';
-import type { Conclusion } from '../../ui/band.tsx';
+import type { Headline } from '../../ui/band.tsx';
 import { describeDeadline, toDayName } from '../../ui/deadline.ts';
 import { findExchange, type StateAndYear } from '../../ui/exchange.ts';
 import { OutLink } from '../../ui/parts.tsx';
 import { findApplication } from './exchanges.ts';
 
-export function concludeDeadline(market: StateAndYear, enrollment: Enrollment): Conclusion {
+export function concludeDeadline(market: StateAndYear, enrollment: Enrollment): Headline {
   const title = describeDeadline(market);
   switch (enrollment.status) {
     case 'not-begun': {

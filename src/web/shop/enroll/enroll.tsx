@@ -9,7 +9,7 @@ import { findExchange, type StateAndYear } from '../../ui/exchange.ts';
 import { Contact, PhoneLink } from '../../ui/help.tsx';
 import { Note } from '../../ui/note.tsx';
 import { OutLink } from '../../ui/parts.tsx';
-import type { Offer } from '../finder/quotes.ts';
+import type { QuotedPlan } from '../finder/quotes.ts';
 import { noteCovered, toPremiumFigure } from '../plan/figures.ts';
 import { concludeDeadline, OtherWays } from './deadline.tsx';
 import { CheckCare, ReadyList } from './get-ready.tsx';
@@ -19,7 +19,7 @@ export interface Step {
   readonly market: StateAndYear;
   /** Undefined if none is chosen yet. */
   readonly plan: Plan | undefined;
-  readonly offer: Offer | undefined;
+  readonly offer: QuotedPlan | undefined;
   readonly seller: 'exchange' | 'insurer' | 'employer';
   readonly isDental: boolean;
   /** Undefined for a plan that is sold all year. */
@@ -28,7 +28,7 @@ export interface Step {
   readonly loss: Loss | undefined;
 }
 
-export function toStep(market: StateAndYear, loss: Loss | undefined, plan?: Plan, offer?: Offer): Step {
+export function toStep(market: StateAndYear, loss: Loss | undefined, plan?: Plan, offer?: QuotedPlan): Step {
   const { market: kind, variant, isDental = false } = plan === undefined ? {} : findKind(plan);
   const seller = kind === 'small-group' ? 'employer' : variant === '00' ? 'insurer' : 'exchange';
   const { state, planYear } = market;
@@ -107,7 +107,7 @@ export function Apply({ step }: { readonly step: Step }) {
 }
 
 /** What to find again on the exchange's site. */
-function Chosen({ plan, offer }: { readonly plan: Plan; readonly offer: Offer | undefined }) {
+function Chosen({ plan, offer }: { readonly plan: Plan; readonly offer: QuotedPlan | undefined }) {
   const premium = offer && toPremiumFigure(offer.item, offer.quote);
   return (
     <div class="wanted">

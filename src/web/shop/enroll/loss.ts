@@ -3,14 +3,14 @@ import type { Day } from '../../../plan/enrollment/periods.ts';
 import type { Quote, Renewal } from '../../../plan/types.ts';
 import { isQuoted, type Query } from '../../address/query.ts';
 import { t } from '../../messages/language.ts';
-import type { Conclusion } from '../../ui/band.tsx';
+import type { Headline } from '../../ui/band.tsx';
 import { toDayName } from '../../ui/deadline.ts';
 import { findRenewal, readKind, toRequest } from '../finder/quotes.ts';
 import { concludeLoss } from '../finder/situation.ts';
 import { readStart } from '../finder/start-date.ts';
 import { toRenewing } from '../renewal/renewing.ts';
 
-export interface Loss extends Conclusion {
+export interface Loss extends Headline {
   readonly deadline: Day;
 }
 

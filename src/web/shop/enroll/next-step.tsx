@@ -14,18 +14,18 @@ import { Link, OutLink } from '../../ui/parts.tsx';
  *
  * @param to such as `{ view: 'enroll', plan: id }`. That view also works without a plan.
  */
-export function NextStep(given: {
+export function NextStep(props: {
   readonly quote: Pick<Quote, 'state' | 'planYear'>;
   readonly to: Changes;
   /** Replaces the deadline of open enrollment, as for someone whose plan ends. */
   readonly deadline?: Day | undefined;
 }) {
-  const { state, planYear } = given.quote;
+  const { state, planYear } = props.quote;
   const enrollment = findEnrollment(state, planYear, new Date());
-  const exchange = findExchange(given.quote);
-  useHelpFor(given.quote);
+  const exchange = findExchange(props.quote);
+  useHelpFor(props.quote);
   const phone = site.phone ?? exchange.phone;
-  const { deadline } = given;
+  const { deadline } = props;
   const title =
     deadline === undefined || enrollment.status === 'not-begun'
       ? toTitle(enrollment, planYear)
@@ -45,7 +45,7 @@ export function NextStep(given: {
         </small>
       </p>
       {enrollment.status !== 'year-over' && (
-        <Link class="button go" to={given.to}>
+        <Link class="button go" to={props.to}>
           {t('How to enroll')}
         </Link>
       )}

@@ -21,14 +21,14 @@ import { describeUnknownPlan, readKind } from './quotes.ts';
 import { concludeOffer } from './situation.ts';
 import { chooseStart, readStart, toYear } from './start-date.ts';
 
-export function Advice(given: {
+export function Advice(props: {
   readonly query: Query;
   readonly quote: Quote;
   readonly situation: Situation;
   /** Whether the situation has the headline. */
   readonly isLeading: boolean;
 }) {
-  const { query, quote, situation, isLeading } = given;
+  const { query, quote, situation, isLeading } = props;
   const shopper = readShopper(query);
   const isNearMedicare = shopper.people.some(
     ({ age }, index) =>

@@ -5,7 +5,7 @@ import { toYearCosts } from '../../../plan/expected/year-costs.ts';
 import type { Quote, QuoteItem } from '../../../plan/types.ts';
 import { t } from '../../messages/language.ts';
 import { describeLevel } from '../../messages/levels.ts';
-import type { Conclusion } from '../../ui/band.tsx';
+import type { Headline } from '../../ui/band.tsx';
 import { describePeriod } from '../../ui/period.ts';
 
 /** From this difference in the worst case, a plan protects "a lot more". */
@@ -13,7 +13,7 @@ const aLot = 1_000;
 
 const toLevel = ({ metalLevel = '' }: QuoteItem): string => describeLevel({ metalLevel });
 
-export function comparePicks(picks: Quote['picks'], isBeforeCredit: boolean): Conclusion | undefined {
+export function comparePicks(picks: Quote['picks'], isBeforeCredit: boolean): Headline | undefined {
   const first = picks?.[0]?.item;
   const cheapest = picks?.find(({ lowest }) => lowest.includes('expectedYearlyCost'))?.item;
   const [costs, least] = [first && toYearCosts(first), cheapest && toYearCosts(cheapest)];

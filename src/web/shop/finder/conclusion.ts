@@ -2,7 +2,7 @@
 import type { Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { say, t } from '../../messages/language.ts';
-import type { Conclusion } from '../../ui/band.tsx';
+import type { Headline } from '../../ui/band.tsx';
 import { concludeIncome } from '../income/conclusion.ts';
 import { comparePicks } from './compare-picks.ts';
 import { findNoPlans, isBeforeCredit } from './notes.tsx';
@@ -17,7 +17,7 @@ export function describeList(query: Query, quote: Quote): string {
   return findNoPlans(quote) ? t('{plans} in {county}', values) : t('{plans} in {county} for {year}', values);
 }
 
-export function conclude(query: Query, quote: Quote): Conclusion {
+export function conclude(query: Query, quote: Quote): Headline {
   const noPlans = findNoPlans(quote);
   if (noPlans) return { title: t('We have no plans to show you here.'), text: say.assumption(noPlans) };
   return (

@@ -6,7 +6,7 @@ import { Field } from '../../ui/field.tsx';
 import { openSheet, Sheet } from '../../ui/sheet.tsx';
 
 /** Offers the address of the view. What is private is included only if the sender says so. */
-export function CopyLink(given: { readonly class?: string }) {
+export function CopyLink(props: { readonly class?: string }) {
   const [isPrivateIncluded, setPrivateIncluded] = useState(false);
   const [copied, setCopied] = useState({ link: '', status: '' });
   const whole = toQuery({ client: '', clientName: '' }, readQuery());
@@ -23,7 +23,7 @@ export function CopyLink(given: { readonly class?: string }) {
   };
   return (
     <>
-      <button type="button" class={given.class} onClick={() => openSheet('share')}>
+      <button type="button" class={props.class} onClick={() => openSheet('share')}>
         {t('Copy link')}
       </button>
       <Sheet id="share" label={t('Copy link')}>

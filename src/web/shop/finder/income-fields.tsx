@@ -30,18 +30,18 @@ export function readIncomes(form: HTMLFormElement, shopper: Shopper): Incomes | 
 }
 
 /** Asks for the year's income, or for its two parts if it has changed. */
-export function IncomeFields(given: {
+export function IncomeFields(props: {
   readonly shopper: Shopper;
   readonly year: number;
   /** Whether the place is known to have plans for that year. */
   readonly isYearKnown: boolean;
 }) {
-  const { shopper, year } = given;
+  const { shopper, year } = props;
   const [period, setPeriod] = useState<'year' | 'month'>('year');
   const [isChecked, setChecked] = useState(shopper.monthlyIncome !== undefined);
   const canChange = canIncomeHaveChanged(year, new Date());
   const hasChanged = canChange && isChecked;
-  const label = given.isYearKnown
+  const label = props.isYearKnown
     ? t('Household income in {year}', { year })
     : t('Expected household income');
   return (

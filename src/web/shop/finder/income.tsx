@@ -11,33 +11,33 @@ import { changeShopper } from './change-shopper.ts';
 export const readIncome = (form: HTMLFormElement, name: string): number | undefined =>
   readAmount(`${new FormData(form).get(name) ?? ''}`);
 
-export function IncomeInput(given: {
+export function IncomeInput(props: {
   readonly id: string;
   readonly name: string;
   readonly amount: number | undefined;
   readonly describedBy?: string;
 }) {
-  const { amount } = given;
+  const { amount } = props;
   return (
     <input
-      id={given.id}
-      name={given.name}
+      id={props.id}
+      name={props.name}
       placeholder="$"
       {...toAmountAttributes()}
-      aria-describedby={given.describedBy}
+      aria-describedby={props.describedBy}
       defaultValue={Number.isFinite(amount) ? toMoney(amount) : ''}
     />
   );
 }
 
 /** Changes one income, without the whole form of the household. */
-export function IncomeForm(given: {
+export function IncomeForm(props: {
   readonly query: Query;
   readonly name: 'income' | 'previousIncome';
   readonly label: string;
 }) {
-  const { name } = given;
-  const shopper = readShopper(given.query);
+  const { name } = props;
+  const shopper = readShopper(props.query);
   const id = `only-${name}`;
   return (
     <form
@@ -47,7 +47,7 @@ export function IncomeForm(given: {
         changeShopper({ ...shopper, [name]: readIncome(event.currentTarget, name) });
       }}
     >
-      <label for={id}>{given.label}</label>
+      <label for={id}>{props.label}</label>
       <IncomeInput key={shopper[name]} id={id} name={name} amount={shopper[name]} />
       <button type="submit">{t('Update')}</button>
     </form>

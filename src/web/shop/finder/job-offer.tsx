@@ -6,11 +6,11 @@ import { IncomeInput } from './income.tsx';
 import type { Draft } from './person-fields.tsx';
 
 /** Asks whose job offers health insurance, and at what price. The household's form reads the answers. */
-export function JobOfferFields(given: {
+export function JobOfferFields(props: {
   readonly drafts: readonly Draft[];
   readonly offer: Shopper['jobOffer'];
 }) {
-  const { drafts, offer } = given;
+  const { drafts, offer } = props;
   const [employee, setEmployee] = useState(offer?.employee ?? -1);
   const people = drafts.flatMap(({ age }, index) => (index === 0 || age !== '' ? { age, index } : []));
   const chosen = people.some(({ index }) => index === employee) ? employee : -1;

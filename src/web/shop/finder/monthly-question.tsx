@@ -5,12 +5,12 @@ import type { Query } from '../../address/query.ts';
 import { readShopper } from '../../address/shopper.ts';
 import { t } from '../../messages/language.ts';
 import { focusContent } from '../../navigation/place.ts';
-import type { Conclusion } from '../../ui/band.tsx';
+import type { Headline } from '../../ui/band.tsx';
 import { changeShopper } from './change-shopper.ts';
 import { readKind } from './quotes.ts';
 
 /** Returns undefined unless the income may be a month's, and the shopper has not said that it is the year's. */
-export function askAboutIncome(query: Query): Conclusion | undefined {
+export function askAboutIncome(query: Query): Headline | undefined {
   const shopper = readShopper(query);
   if (readKind(query) !== '' || !looksMonthly(shopper) || shopper.confirmedIncome === shopper.income)
     return undefined;

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { careYears, findDefaultPrice } from '../../../plan/care/care-years.ts';
 import type { Care, Quote } from '../../../plan/types.ts';
-import { isCareYear, type Person, type Shopper } from '../../address/shopper.ts';
+import { isCareYear, type Shopper, type ShopperPerson } from '../../address/shopper.ts';
 import { say, t, toServiceName } from '../../messages/language.ts';
 import { readAmount, toAmountAttributes } from '../../ui/amount.ts';
 import { Field } from '../../ui/field.tsx';
@@ -16,7 +16,7 @@ export function MyCare({ shopper, quote }: { readonly shopper: Shopper; readonly
   const quoted = people.flatMap((person, index) =>
     quote.people[index]?.isQuoted ? { ...person, index } : [],
   );
-  const change = (index: number, changes: Partial<Person>) =>
+  const change = (index: number, changes: Partial<ShopperPerson>) =>
     changeShopper({
       ...shopper,
       people: people.map((each, at) => (at === index ? { ...each, ...changes } : each)),
@@ -57,18 +57,18 @@ export function MyCare({ shopper, quote }: { readonly shopper: Shopper; readonly
   );
 }
 
-function PersonCare(given: {
+function PersonCare(props: {
   readonly id: string;
   readonly label: string;
-  readonly care: Person['care'];
-  readonly onChange: (care: Person['care']) => void;
+  readonly care: ShopperPerson['care'];
+  readonly onChange: (care: ShopperPerson['care']) => void;
 }) {
-  const { id, care, onChange } = given;
+  const { id, care, onChange } = props;
   const entries = typeof care === 'string' ? careYears[care].care : care;
   const isOwn = typeof care !== 'string' && care.length > 0;
   return (
     <div>
-      <Field for={id} label={given.label}>
+      <Field for={id} label={props.label}>
         <select
           id={id}
           value={typeof care === 'string' ? care : isOwn ? 'own' : ''}
@@ -105,17 +105,17 @@ function PersonCare(given: {
 
 const countRange = { type: 'number', required: true, min: 0, max: 1_000 } as const;
 
-function CareEntry(given: {
+function CareEntry(props: {
   readonly entry: Care;
   readonly onChange: (entry: Care) => void;
   readonly onRemove: () => void;
 }) {
-  const { service, count = 1, price = findDefaultPrice(service) } = given.entry;
+  const { service, count = 1, price = findDefaultPrice(service) } = props.entry;
   const name =
     service === 'insulin' ? t('Insulin, priced as a preferred brand drug') : toServiceName(service);
   const change = (property: 'count' | 'price', input: HTMLInputElement) => {
     const value = property === 'price' ? readAmount(input.value) : input.valueAsNumber;
-    if (input.reportValidity()) given.onChange({ ...given.entry, [property]: value });
+    if (input.reportValidity()) props.onChange({ ...props.entry, [property]: value });
   };
   return (
     <li class="entry">
@@ -139,7 +139,7 @@ function CareEntry(given: {
           onChange={({ currentTarget }) => change('price', currentTarget)}
         />
       </label>
-      <button type="button" class="plain" onClick={given.onRemove}>
+      <button type="button" class="plain" onClick={props.onRemove}>
         {t('Remove')}
         <span class="hide"> {name}</span>
       </button>

@@ -29,10 +29,10 @@ export function NoPlans({ quote }: { readonly quote: Quote }) {
   );
 }
 
-function ExchangeButton(given: { readonly quote: Quote; readonly class: string }) {
-  const { name, url } = findExchange(given.quote);
+function ExchangeButton(props: { readonly quote: Quote; readonly class: string }) {
+  const { name, url } = findExchange(props.quote);
   return (
-    <OutLink href={url} class={given.class}>
+    <OutLink href={url} class={props.class}>
       {t('Go to {site}', { site: name })}
     </OutLink>
   );

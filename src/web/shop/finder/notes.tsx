@@ -9,7 +9,7 @@ import { say, t } from '../../messages/language.ts';
 import { isPublished } from '../../session.ts';
 import { GlossaryButton } from '../../ui/glossary.tsx';
 import { describeSharedNotes } from './card-notes.ts';
-import { type Offer, readKind } from './quotes.ts';
+import { type QuotedPlan, readKind } from './quotes.ts';
 import { describeShopper } from './summary.ts';
 
 const urgent: readonly string[] = [
@@ -108,7 +108,7 @@ function listMethods(query: Query, quote: Quote): string[] {
 }
 
 /** Returns what a reader must know about the amounts of one plan. */
-export function listOfferNotes({ item, quote: { planYear }, past }: Offer): string[] {
+export function listOfferNotes({ item, quote: { planYear }, past }: QuotedPlan): string[] {
   const texts = (item.notes ?? []).filter((note) => !isDrugNote(note)).map(say.planNote);
   if (past === undefined) return texts;
   const values = {

@@ -18,7 +18,7 @@ import { isBeforeCredit } from './notes.tsx';
 import { features, toPublicId } from './quotes.ts';
 
 /** A plan with what it costs the household. */
-export function OfferCard(given: {
+export function OfferCard(props: {
   readonly query: Query;
   readonly quote: Quote;
   readonly item: QuoteItem;
@@ -26,7 +26,7 @@ export function OfferCard(given: {
   /** Why it is one of the plans to start with. */
   readonly rule?: string;
 }) {
-  const { query, quote, item, rule } = given;
+  const { query, quote, item, rule } = props;
   const id = toPublicId(item);
   const shopper = readShopper(query);
   const services = (item.services ?? []).filter(
@@ -36,7 +36,7 @@ export function OfferCard(given: {
   return (
     <PlanRow
       item={item}
-      scale={given.scale}
+      scale={props.scale}
       tag={rule}
       href={toHref({ plan: id })}
       place={`${rule === undefined ? 'list' : 'pick'} ${id}`}

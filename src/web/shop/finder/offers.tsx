@@ -14,7 +14,7 @@ const countFilters = (query: Query): number =>
   [...query].filter(([name]) => name in noFilters && name !== 'page').length;
 
 /** The plans of a quote, with all that narrows and sorts them. */
-export function Offers(given: {
+export function Offers(props: {
   /** What the controls show. */
   readonly query: Query;
   /** What the quote is for. It differs while the next one is loading. */
@@ -25,13 +25,13 @@ export function Offers(given: {
   readonly scale: number;
   readonly isBusy: boolean;
 }) {
-  const { query, quoted, quote, scale } = given;
+  const { query, quoted, quote, scale } = props;
   const { total } = quote;
   const filterCount = countFilters(query);
   // A list that somebody has narrowed or sorted is whole, so that its first plan is the lowest.
   const isAsAsked = countFilters(quoted) > 0 || readSort(quoted) !== 'expectedYearlyCost';
   // An off-exchange successor is in the list only on request.
-  const listed = given.picked.filter(({ variant }) => variant !== '00' || quoted.has('exchange', 'any'));
+  const listed = props.picked.filter(({ variant }) => variant !== '00' || quoted.has('exchange', 'any'));
   const above = new Set(isAsAsked ? [] : listed.map(({ objectId }) => objectId));
   const items = quote.items.filter(({ objectId }) => !above.has(objectId));
   const count = total - above.size;
@@ -69,7 +69,7 @@ export function Offers(given: {
       {items.length > 0 && (
         <div class="card">
           <ol class="offers" aria-labelledby="count">
-            <Kept isBusy={given.isBusy}>
+            <Kept isBusy={props.isBusy}>
               {items.map((item) => (
                 <OfferCard key={item.objectId} query={query} quote={quote} item={item} scale={scale} />
               ))}

@@ -1,24 +1,24 @@
-import type { Person } from '../../address/shopper.ts';
+import type { ShopperPerson } from '../../address/shopper.ts';
 import { t } from '../../messages/language.ts';
 import { Options } from '../../ui/options.tsx';
 import { pastUseTexts } from './summary.ts';
 
 /** The one question about health. Last year's care says more about next year's than the age does. */
-export function PastUse(given: {
+export function PastUse(props: {
   readonly name: string;
   readonly label: string;
-  readonly value: Person['pastUse'];
-  readonly onChange: (value: Person['pastUse']) => void;
+  readonly value: ShopperPerson['pastUse'];
+  readonly onChange: (value: ShopperPerson['pastUse']) => void;
 }) {
   const { low, medium, high } = pastUseTexts;
   return (
     <div class="question">
-      <b aria-hidden="true">{given.label}</b>
+      <b aria-hidden="true">{props.label}</b>
       <small>{t('Optional. Count each visit and refill.')}</small>
       <Options
-        {...given}
+        {...props}
         texts={{ low: t(low), medium: t(medium), high: t(high) }}
-        onClear={() => given.onChange(undefined)}
+        onClear={() => props.onChange(undefined)}
       />
     </div>
   );

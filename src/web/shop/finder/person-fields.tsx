@@ -1,11 +1,11 @@
-import { type Flag, type Person, relationships } from '../../address/shopper.ts';
+import { type Flag, relationships, type ShopperPerson } from '../../address/shopper.ts';
 import { type Text, t } from '../../messages/language.ts';
 import { relationshipTexts } from './summary.ts';
 
 /** The age is text, because it may still be empty. */
-export type Draft = Omit<Person, 'age'> & { readonly age: string };
+export type Draft = Omit<ShopperPerson, 'age'> & { readonly age: string };
 
-interface Given {
+interface Props {
   readonly draft: Draft;
   readonly index: number;
   readonly onChange: (draft: Draft) => void;
@@ -20,11 +20,11 @@ const questions = [
 
 const otherPlan = ['hasOtherPlan', 'Has another Marketplace plan'] as const;
 
-export const hasFacts = (person: Person): boolean =>
+export const hasFacts = (person: ShopperPerson): boolean =>
   Boolean(person.needsNoCoverage || person.relationship || questions.some(([flag]) => person[flag]));
 
-export function AgeField(given: Given & { readonly isRequired: boolean }) {
-  const { draft, index } = given;
+export function AgeField(props: Props & { readonly isRequired: boolean }) {
+  const { draft, index } = props;
   const isSpare = index > 0 && draft.age === '';
   return (
     <input
@@ -34,18 +34,18 @@ export function AgeField(given: Given & { readonly isRequired: boolean }) {
       inputMode="numeric"
       min={0}
       max={120}
-      required={given.isRequired}
+      required={props.isRequired}
       aria-label={index === 0 ? t('Your age') : t('Age of person {number}', { number: index + 1 })}
       placeholder={isSpare ? t('+ Add person') : t('You')}
       value={draft.age}
-      onInput={({ currentTarget }) => given.onChange({ ...draft, age: currentTarget.value })}
+      onInput={({ currentTarget }) => props.onChange({ ...draft, age: currentTarget.value })}
     />
   );
 }
 
 /** What changes the price of one person, besides the age. */
-export function PersonFacts(given: Given & { readonly asksRelationship: boolean }) {
-  const { draft, index, onChange } = given;
+export function PersonFacts(props: Props & { readonly asksRelationship: boolean }) {
+  const { draft, index, onChange } = props;
   const number = index + 1;
   const who = <span class="hide">{t('Person {number}:', { number })} </span>;
   const toggle = (flag: Flag) => () => onChange({ ...draft, [flag]: !draft[flag] });
@@ -64,7 +64,7 @@ export function PersonFacts(given: Given & { readonly asksRelationship: boolean 
           {t(text)}
         </label>
       ))}
-      {(given.asksRelationship || draft.relationship !== undefined) && (
+      {(props.asksRelationship || draft.relationship !== undefined) && (
         <label class="relationship">
           {who}
           {t('On the policy as')}

@@ -21,8 +21,8 @@ const rules = {
 const titles = ['A plan to start with', 'Two plans to start with', 'Three plans to start with'] as const;
 
 /** Up to three plans to start with. Each names its rule, because none of them is a recommendation. */
-export function Picks(given: { readonly query: Query; readonly quote: Quote; readonly scale: number }) {
-  const { quote, scale } = given;
+export function Picks(props: { readonly query: Query; readonly quote: Quote; readonly scale: number }) {
+  const { quote, scale } = props;
   const { picks = [] } = quote;
   const title = titles[picks.length - 1];
   if (title === undefined) return <p class="heading">{describeCredit(quote)}</p>;
@@ -44,7 +44,7 @@ export function Picks(given: { readonly query: Query; readonly quote: Quote; rea
         {picks.map(({ lowest, item }) => (
           <OfferCard
             key={item.objectId}
-            {...given}
+            {...props}
             item={item}
             // The lowest cost says more than that no plan near it is safer.
             rule={t(rules[lowest.at(-1) ?? 'reducedSilver'])}

@@ -16,7 +16,7 @@ const typingPauseMs = 500;
 /** A ZIP code may lie in several counties. */
 const maxCounties = 4;
 
-interface Given {
+interface Props {
   readonly query: Query;
   /** Where to look, unless there is a `place`. */
   readonly quote?: Quote | undefined;
@@ -27,11 +27,11 @@ interface Given {
 }
 
 /** Asks for the insurer and then the plan that a shopper has now. Last year's plans are loaded only for those who renew. */
-export function PlanSearch(given: Given) {
-  const { query, quote, chosen, onChoose } = given;
-  const place = useFinished(given.place);
+export function PlanSearch(props: Props) {
+  const { query, quote, chosen, onChoose } = props;
+  const place = useFinished(props.place);
   const found = useLoaded(
-    (signal) => loadPlans({ ...given, place }, signal),
+    (signal) => loadPlans({ ...props, place }, signal),
     JSON.stringify([place ?? quote?.county, query.get('kind')]),
   );
   const all = found.isOld ? undefined : found.value;
@@ -143,7 +143,7 @@ function describeMatches({ plans, isInexact }: ReturnType<typeof searchByName>):
     : t('Choose your plan, or type the name on your card.');
 }
 
-async function loadPlans({ query, quote, place }: Given, signal: AbortSignal) {
+async function loadPlans({ query, quote, place }: Props, signal: AbortSignal) {
   const counties = place === undefined ? [quote] : place === '' ? [] : await findPlaces(place);
   const { coverage = 'medical', market = 'individual', planYear = quote?.planYear } = toRequest(query);
   const request = { coverage, market, ...(planYear && { planYear }), people: [{ age: 40 }], limit: 0 };

@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import { pediatricAgeLimit } from '../../../plan/subsidy/programs.ts';
 import type { Quote } from '../../../plan/types.ts';
-import type { Person, Shopper } from '../../address/shopper.ts';
+import type { Shopper, ShopperPerson } from '../../address/shopper.ts';
 import { t, toList } from '../../messages/language.ts';
 import { Note } from '../../ui/note.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
@@ -14,16 +14,18 @@ import { programNames } from './situation.ts';
 
 const load = () => import('./extras.ts');
 
-export function Programs(given: {
+export function Programs(props: {
   readonly shopper: Shopper;
   readonly quote: Quote;
   /** Whether the headline names the only program. */
   readonly isSaid: boolean;
 }) {
-  const { shopper, quote, isSaid } = given;
+  const { shopper, quote, isSaid } = props;
   const { people } = shopper;
   const [asked, setAsked] = useState('');
-  const change = (toChanges: (person: Person, index: number) => Partial<Person> | false | undefined) => {
+  const change = (
+    toChanges: (person: ShopperPerson, index: number) => Partial<ShopperPerson> | false | undefined,
+  ) => {
     setAsked('');
     changeShopper({ ...shopper, people: people.map((each, at) => ({ ...each, ...toChanges(each, at) })) });
   };
@@ -35,7 +37,7 @@ export function Programs(given: {
         if (members.length === 0) return null;
         const program = t(name);
         const isLeftOut = quote.people.some(({ isQuoted }, index) => has(index) && !isQuoted);
-        const leave = (withoutCredit: readonly Person[]) =>
+        const leave = (withoutCredit: readonly ShopperPerson[]) =>
           change(
             (each, at) =>
               has(at) && { hasNoProgram: true, ...(withoutCredit.includes(each) && { getsNoCredit: true }) },
@@ -94,7 +96,7 @@ export function Programs(given: {
   );
 }
 
-function describeMembers(members: readonly Person[], includesFirst: boolean, program: string): string {
+function describeMembers(members: readonly ShopperPerson[], includesFirst: boolean, program: string): string {
   const values = { ages: toList(members.map(({ age }) => age)), program };
   const areChildren = !includesFirst && members.every(({ age }) => age < pediatricAgeLimit);
   if (members.length > 1) {

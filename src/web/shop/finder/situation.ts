@@ -8,7 +8,7 @@ import type { Program, Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { readShopper, type Shopper } from '../../address/shopper.ts';
 import { type Text, t, toList } from '../../messages/language.ts';
-import type { Conclusion } from '../../ui/band.tsx';
+import type { Headline } from '../../ui/band.tsx';
 import { toDayName } from '../../ui/deadline.ts';
 import { concludeIncome } from '../income/conclusion.ts';
 import { toRequest } from './quotes.ts';
@@ -25,7 +25,7 @@ export const readSituation = (query: Query, quote: Quote): Situation =>
   findSituation(toRequest(query), quote, readStart(query, quote.state));
 
 /** Returns undefined if the plans or the income lead. */
-export function concludeSituation(query: Query, quote: Quote, situation: Situation): Conclusion | undefined {
+export function concludeSituation(query: Query, quote: Quote, situation: Situation): Headline | undefined {
   if (situation.kind === 'program') return concludeProgram(situation, quote);
   if (situation.kind === 'job-offer') return concludeOffer(situation.offer, readShopper(query));
   if (situation.kind !== 'losing-coverage') return undefined;
@@ -37,7 +37,7 @@ export function concludeSituation(query: Query, quote: Quote, situation: Situati
 function concludeProgram(
   { programs, isOpenAllYear }: Extract<Situation, { kind: 'program' }>,
   { people }: Quote,
-): Conclusion {
+): Headline {
   // "Medicaid or CHIP" includes Medicaid.
   const named = programs.filter((each) => each !== 'medicaid' || !programs.includes('medicaid-or-chip'));
   const values = { program: toList(named.map((each) => t(programNames[each]))) };
@@ -56,7 +56,7 @@ function concludeProgram(
   };
 }
 
-export function concludeOffer({ people, isEveryone, note }: AffordableOffer, shopper: Shopper): Conclusion {
+export function concludeOffer({ people, isEveryone, note }: AffordableOffer, shopper: Shopper): Headline {
   const { employee, employeePremium, familyPremium } = shopper.jobOffer ?? {};
   const isOnlyEmployee = people.every((at) => at === employee);
   const price = isOnlyEmployee ? (employeePremium ?? familyPremium) : familyPremium;
@@ -77,7 +77,7 @@ export function concludeOffer({ people, isEveryone, note }: AffordableOffer, sho
   };
 }
 
-export function concludeLoss(start: CoverageStart, deadline: Day): Conclusion {
+export function concludeLoss(start: CoverageStart, deadline: Day): Headline {
   const { earliest, loss } = start;
   const { lastCoveredDay = '', firstDayToEnroll = '', lastDayToEnroll = deadline } = loss ?? {};
   const sentences = [

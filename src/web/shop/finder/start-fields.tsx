@@ -8,13 +8,13 @@ import { Field } from '../../ui/field.tsx';
 export type Dates = Pick<Shopper, 'start' | 'coverageEnds'>;
 
 /** Shows when coverage starts, and asks for the last day of other coverage, which moves that start. */
-export function StartFields(given: {
+export function StartFields(props: {
   readonly dates: Dates;
   readonly start: Day;
   readonly choices: readonly Day[];
   readonly onChange: (dates: Dates) => void;
 }) {
-  const { dates, start, choices, onChange } = given;
+  const { dates, start, choices, onChange } = props;
   const [isLosing, setLosing] = useState(dates.coverageEnds !== undefined);
   const year = new Date().getFullYear();
   return (

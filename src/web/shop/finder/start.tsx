@@ -8,7 +8,7 @@ import { HouseholdForm } from './household-form.tsx';
 const example = { premiums: 1_800, expected: 3_400, badYear: 6_200, worstCase: 9_000 };
 
 /** The first view, and where a link with a wrong value leads. */
-export function Start(given: { readonly query: Query; readonly refusal?: string }) {
+export function Start(props: { readonly query: Query; readonly refusal?: string }) {
   useTitle(t('Find a health plan'));
   return (
     <div class="start">
@@ -22,7 +22,7 @@ export function Start(given: { readonly query: Query; readonly refusal?: string 
         </div>
       </Band>
       <div class="card part">
-        <HouseholdForm query={given.query} refusal={given.refusal} />
+        <HouseholdForm query={props.query} refusal={props.refusal} />
       </div>
     </div>
   );

@@ -4,7 +4,7 @@ import { careYears } from '../../../plan/care/care-years.ts';
 import { toMoney } from '../../../plan/care/cost-sharing.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
-import { type Flag, hasCare, type Person, readShopper, type Shopper } from '../../address/shopper.ts';
+import { type Flag, hasCare, readShopper, type Shopper, type ShopperPerson } from '../../address/shopper.ts';
 import { listAges, type Text, t } from '../../messages/language.ts';
 import { toDayName } from '../../ui/deadline.ts';
 import { readKind } from './quotes.ts';
@@ -22,7 +22,7 @@ const flagTexts = {
 
 export const relationshipTexts = { self: 'Subscriber', spouse: 'Spouse', dependent: 'Dependent' } as const;
 
-function describePerson(person: Person): string {
+function describePerson(person: ShopperPerson): string {
   const facts = Object.entries(flagTexts).flatMap(([flag, text]) => (person[flag as Flag] ? t(text) : []));
   if (person.pastUse !== undefined)
     facts.push(t('{range} visits and refills', { range: t(pastUseTexts[person.pastUse]) }));

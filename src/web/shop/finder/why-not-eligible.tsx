@@ -1,13 +1,13 @@
-import type { Person } from '../../address/shopper.ts';
+import type { ShopperPerson } from '../../address/shopper.ts';
 import { t } from '../../messages/language.ts';
 
 /** Asks why adults get no Medicaid, because one reason also costs the tax credit. It never asks for an immigration status. */
-export function WhyNotEligible(given: {
-  readonly members: readonly Person[];
+export function WhyNotEligible(props: {
+  readonly members: readonly ShopperPerson[];
   /** Gets those who were denied under the work requirement. */
-  readonly onAnswer: (denied: readonly Person[]) => void;
+  readonly onAnswer: (denied: readonly ShopperPerson[]) => void;
 }) {
-  const { members, onAnswer } = given;
+  const { members, onAnswer } = props;
   return (
     <fieldset class="choices">
       <legend>{t('Why not?')}</legend>

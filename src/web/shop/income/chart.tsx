@@ -16,7 +16,7 @@ const toPath = (lines: readonly (readonly Point[])[]): string =>
 const priceFont = '600 13px';
 
 /** The monthly price by yearly income. It is drawn at its real size, so that its text is legible on a phone. */
-export function IncomeChart(given: Pick<Chart, 'stops' | 'mark' | 'ages'> & { readonly label: string }) {
+export function IncomeChart(props: Pick<Chart, 'stops' | 'mark' | 'ages'> & { readonly label: string }) {
   const frame = useRef<HTMLDivElement>(null);
   const [width, setWidth] = useState(0);
   useLayoutEffect(() => {
@@ -31,11 +31,11 @@ export function IncomeChart(given: Pick<Chart, 'stops' | 'mark' | 'ages'> & { re
   const fontSize = width < 340 ? 11 : 12;
   const measure = useMemo(() => toMeasure(fontSize), [fontSize]);
   const { top, bottom, height, zones, limits, pointers, lines, dot, labels } = layOut({
-    ...given,
+    ...props,
     width,
     measure,
   });
-  const hasPrice = given.mark.stop.netPremium !== undefined;
+  const hasPrice = props.mark.stop.netPremium !== undefined;
   const guides = [...limits.map((x) => `M${x} ${top}V${bottom}`), `M0 ${bottom}H${width}`];
   return (
     <div class="income-chart" ref={frame}>
@@ -43,7 +43,7 @@ export function IncomeChart(given: Pick<Chart, 'stops' | 'mark' | 'ages'> & { re
         paint-order="stroke"
         font-size={fontSize}
         role="img"
-        aria-label={given.label}
+        aria-label={props.label}
         viewBox={`0 0 ${width} ${height}`}
       >
         {zones.map(({ range, left, right }) => (

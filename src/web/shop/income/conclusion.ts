@@ -6,9 +6,9 @@ import type { AssumptionCode, AssumptionValues } from '../../../plan/quote/note-
 import { findRepayment } from '../../../plan/subsidy/repayment.ts';
 import type { Note, Quote } from '../../../plan/types.ts';
 import { t } from '../../messages/language.ts';
-import type { Conclusion } from '../../ui/band.tsx';
+import type { Headline } from '../../ui/band.tsx';
 
-export interface IncomeConclusion extends Conclusion {
+export interface IncomeConclusion extends Headline {
   /** The one of the quote's `assumptions` that it says in other words, together with `IncomeNote`. */
   readonly replaces: AssumptionCode;
 }
@@ -79,7 +79,7 @@ function concludeNearLimit({
   return { replaces, ...warnOfRepayment(distance, limit, least, most) };
 }
 
-export function warnOfRepayment(distance: number, limit: number, least: number, most = least): Conclusion {
+export function warnOfRepayment(distance: number, limit: number, least: number, most = least): Headline {
   const values = { limit: toMoney(limit), least: toRoughly(least), amount: toRoughly(most) };
   return {
     title:

@@ -70,8 +70,8 @@ const smallPrint: readonly string[] = [
   'other-program',
 ] satisfies AssumptionCode[];
 
-function Answer(given: { readonly quote: Quote; readonly request: QuoteRequest; readonly query: Query }) {
-  const { quote, request, query } = given;
+function Answer(props: { readonly quote: Quote; readonly request: QuoteRequest; readonly query: Query }) {
+  const { quote, request, query } = props;
   const { byIncome: plans = [], subsidy, assumptions } = quote;
   // A plan that the shopper came from is first. Otherwise, only a silver plan shows every limit.
   const [chosen, choose] = useState(quote.items.length > 0 ? 0 : Math.max(0, plans.findIndex(isSilver)));
@@ -121,12 +121,12 @@ function Answer(given: { readonly quote: Quote; readonly request: QuoteRequest; 
   );
 }
 
-function PlanChoice(given: {
+function PlanChoice(props: {
   readonly plans: readonly PlanByIncome[];
   readonly chosen: number;
   readonly onChoose: (at: number) => void;
 }) {
-  const names = given.plans.map((plan) => {
+  const names = props.plans.map((plan) => {
     const [name] = splitName(plan.planName ?? toShownId(plan.objectId));
     const level = describeLevel(plan);
     return level === '' || name.includes(level) ? name : `${name} (${level})`;
@@ -137,10 +137,10 @@ function PlanChoice(given: {
       <select
         id="income-plan"
         translate={false}
-        value={given.chosen}
-        onChange={({ currentTarget }) => given.onChoose(currentTarget.selectedIndex)}
+        value={props.chosen}
+        onChange={({ currentTarget }) => props.onChoose(currentTarget.selectedIndex)}
       >
-        {given.plans.map(({ objectId }, at) => (
+        {props.plans.map(({ objectId }, at) => (
           <option key={objectId} value={at}>
             {names[at]}
           </option>

@@ -2,7 +2,7 @@
 import { toDollars, toMoney } from '../../../plan/care/cost-sharing.ts';
 import type { IncomeRange, PlanByIncome, Quote } from '../../../plan/types.ts';
 import { say, t } from '../../messages/language.ts';
-import type { Conclusion } from '../../ui/band.tsx';
+import type { Headline } from '../../ui/band.tsx';
 import { concludeIncome, warnOfRepayment } from './conclusion.ts';
 import { isReduced, isSilver, nameRange } from './range-words.ts';
 
@@ -29,7 +29,7 @@ const listLimits = (plan: PlanByIncome): Limit[] =>
     return above && kind ? { kind, below, above } : [];
   });
 
-export function concludeChange(quote: Quote, plan: PlanByIncome, income: number | undefined): Conclusion {
+export function concludeChange(quote: Quote, plan: PlanByIncome, income: number | undefined): Headline {
   const limits = listLimits(plan);
   const current = plan.ranges.find(({ isCurrent }) => isCurrent);
   const unchanged = {
@@ -60,7 +60,7 @@ export function concludeChange(quote: Quote, plan: PlanByIncome, income: number 
   };
 }
 
-function concludeAboveFloor({ above }: Limit, income: number): Conclusion {
+function concludeAboveFloor({ above }: Limit, income: number): Headline {
   return {
     title:
       income === above.from
@@ -82,7 +82,7 @@ function nameHelp({ kind, below, above }: Limit): string {
 }
 
 /** For an income under the limit. */
-function concludeRise(limit: Limit, income: number, plan: PlanByIncome): Conclusion {
+function concludeRise(limit: Limit, income: number, plan: PlanByIncome): Headline {
   const { kind, below, above } = limit;
   const last = above.from - 1;
   const distance = Math.max(0, last - income);
@@ -120,7 +120,7 @@ function concludeRise(limit: Limit, income: number, plan: PlanByIncome): Conclus
 }
 
 /** For an income over the limit. */
-function concludeFall(limit: Limit, income: number, price: number | undefined): Conclusion {
+function concludeFall(limit: Limit, income: number, price: number | undefined): Headline {
   const { kind, below, above } = limit;
   const there = below.prices.at(-1)?.netPremium;
   const values = {

@@ -8,12 +8,12 @@ import { describeNoPrice, describeRange } from './range-words.ts';
 import { listStops, moveTo } from './stops.ts';
 
 /** The chart with its slider. An income that is tried stays here: it changes neither the household nor the address. */
-export function TryIncome(given: {
+export function TryIncome(props: {
   readonly plan: PlanByIncome;
   readonly income: number | undefined;
   readonly ages: readonly number[];
 }) {
-  const { plan, income, ages } = given;
+  const { plan, income, ages } = props;
   const stops = useMemo(() => listStops(plan.ranges, income), [plan, income]);
   const [tried, setTried] = useState(income);
   const stop = stops.find((each) => each.income === tried) ?? stops[Math.floor(stops.length / 2)];

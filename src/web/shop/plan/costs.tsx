@@ -6,18 +6,18 @@ import { say, t } from '../../messages/language.ts';
 import { Axis, BarKey, CostBar, toScale } from '../../ui/cost-bar.tsx';
 import { type Figure, Figures } from '../../ui/figures.tsx';
 import { noteShortYear, titleCosts } from '../../ui/period.ts';
-import type { Offer } from '../finder/quotes.ts';
+import type { QuotedPlan } from '../finder/quotes.ts';
 import { listFigures, noteCovered } from './figures.ts';
 
 const inBar: readonly Figure['term'][] = ['expectedCost', 'badYear', 'worstCase'];
 
 /** A plan's main amounts, and its year as the bar. */
-export function Costs(given: {
+export function Costs(props: {
   readonly query: Query;
   readonly plan: Plan;
-  readonly offer: Offer | undefined;
+  readonly offer: QuotedPlan | undefined;
 }) {
-  const { query, plan, offer } = given;
+  const { query, plan, offer } = props;
   const costs = offer && toYearCosts(offer.item);
   const covered = offer ? noteCovered(offer.quote) : [];
   const figures = listFigures(query, plan, offer)

@@ -13,8 +13,8 @@ const documentNames = {
 const toDocumentName = (kind: string): string =>
   Object.hasOwn(documentNames, kind) ? t(documentNames[kind as keyof typeof documentNames]) : kind;
 
-export function DocumentLinks(given: { readonly documents: QuoteItem['documents'] }) {
-  const documents = Object.entries(given.documents ?? {});
+export function DocumentLinks(props: { readonly documents: QuoteItem['documents'] }) {
+  const documents = Object.entries(props.documents ?? {});
   if (documents.length === 0) return null;
   return (
     <ul>

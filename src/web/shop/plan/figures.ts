@@ -12,7 +12,7 @@ import type { TermName } from '../../ui/glossary.tsx';
 import { toPremium } from '../../ui/parts.tsx';
 import { describePeriod } from '../../ui/period.ts';
 import { isBeforeCredit } from '../finder/notes.tsx';
-import { type Offer, toRequest } from '../finder/quotes.ts';
+import { type QuotedPlan, toRequest } from '../finder/quotes.ts';
 
 type AmountText =
   | 'Family: {amount}'
@@ -119,7 +119,7 @@ export function listOfferFigures(item: QuoteItem, quote: Quote, { isDental, hasN
 }
 
 /** Without an offer, it returns the plan's limits for no household in particular. */
-export function listFigures(query: Query, plan: Plan, offer: Offer | undefined): Figure[] {
+export function listFigures(query: Query, plan: Plan, offer: QuotedPlan | undefined): Figure[] {
   if (offer !== undefined)
     return listOfferFigures(offer.item, offer.quote, {
       isDental: findKind(plan).isDental,

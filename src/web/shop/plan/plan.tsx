@@ -23,7 +23,7 @@ import { CopyLink } from '../finder/copy-link.tsx';
 import { AddIncome } from '../finder/income.tsx';
 import { isBeforeCredit, listDataWarnings, OfferNotes } from '../finder/notes.tsx';
 import { listTraits } from '../finder/offer-card.tsx';
-import { findOffer, type Offer, readKind, readShopperPlan, toRequest } from '../finder/quotes.ts';
+import { findOffer, type QuotedPlan, readKind, readShopperPlan, toRequest } from '../finder/quotes.ts';
 import { BackLink } from './back-link.tsx';
 import { Costs } from './costs.tsx';
 import { DocumentLinks } from './documents.tsx';
@@ -48,12 +48,12 @@ export function PlanView({ query, id }: PlanProps) {
 }
 
 function StoredPlan(
-  given: PlanProps & {
-    readonly offer: Offer | undefined;
+  props: PlanProps & {
+    readonly offer: QuotedPlan | undefined;
     readonly loss: Loss | undefined;
   },
 ) {
-  const { query, id, offer } = given;
+  const { query, id, offer } = props;
   const storedId = offer?.item.objectId ?? id;
   const isSignedIn = readToken() !== null;
   const found = useLoaded((signal) => readShopperPlan(storedId, signal), storedId);
@@ -90,7 +90,7 @@ function StoredPlan(
               )}
             </div>
             <div>
-              {mayEnroll && <HowToEnroll step={toStep(offer?.quote ?? plan, given.loss, plan, offer)} />}
+              {mayEnroll && <HowToEnroll step={toStep(offer?.quote ?? plan, props.loss, plan, offer)} />}
               {Object.keys(plan.documents ?? {}).length > 0 && (
                 <section class="card part side" aria-labelledby="documents">
                   <h2 id="documents">{t('Documents')}</h2>
@@ -107,10 +107,14 @@ function StoredPlan(
   );
 }
 
-function PlanBand(given: { readonly plan: Plan; readonly name: string; readonly offer: Offer | undefined }) {
-  const { plan, offer } = given;
+function PlanBand(props: {
+  readonly plan: Plan;
+  readonly name: string;
+  readonly offer: QuotedPlan | undefined;
+}) {
+  const { plan, offer } = props;
   const { variant } = findKind(plan);
-  const [name, extra] = splitName(given.name);
+  const [name, extra] = splitName(props.name);
   const level = describeLevel({ metalLevel: plan.metalLevel, variant });
   const issuer = nameIssuer(plan);
   const about = [plan.planYear, ...(offer ? listTraits(offer.item) : [plan.state, toShownId(plan.objectId)])];
@@ -137,7 +141,7 @@ function PlanBand(given: { readonly plan: Plan; readonly name: string; readonly 
   );
 }
 
-function concludeOffer({ item, quote }: Offer): string {
+function concludeOffer({ item, quote }: QuotedPlan): string {
   const premium = { amount: toPremium(item.netPremium) };
   const costs = toYearCosts(item);
   const sentences = [

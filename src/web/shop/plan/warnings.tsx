@@ -3,20 +3,20 @@ import { isYes } from '../../../plan/kind.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { Note } from '../../ui/note.tsx';
 import { describeFictional, listOfferNotes } from '../finder/notes.tsx';
-import type { Offer } from '../finder/quotes.ts';
+import type { QuotedPlan } from '../finder/quotes.ts';
 
-export const listMajorNotes = (offer: Offer): string[] =>
+export const listMajorNotes = (offer: QuotedPlan): string[] =>
   listOfferNotes({
     ...offer,
     item: { ...offer.item, notes: offer.item.notes?.filter((note) => !isMinor(note)) },
   });
 
 /** Says why the amounts below may not hold: the given reasons, and that a plan is made up. */
-export function Warnings(given: { readonly plans: readonly Plan[]; readonly texts: readonly string[] }) {
-  const isFictional = given.plans.some(({ attributes }) => isYes(attributes?.['fictional']));
+export function Warnings(props: { readonly plans: readonly Plan[]; readonly texts: readonly string[] }) {
+  const isFictional = props.plans.some(({ attributes }) => isYes(attributes?.['fictional']));
   return (
     <>
-      {[...(isFictional ? [describeFictional()] : []), ...given.texts].map((text) => (
+      {[...(isFictional ? [describeFictional()] : []), ...props.texts].map((text) => (
         <Note key={text} text={text} isWarning />
       ))}
     </>

@@ -37,9 +37,9 @@ export function Changes({ quote: { renewal, people, months } }: { readonly quote
   );
 }
 
-function BenefitChanges(given: { readonly before: Plan; readonly after: Plan; readonly isFamily: boolean }) {
-  const { before, after } = given;
-  const lines = listBenefitChanges(before, after, given.isFamily);
+function BenefitChanges(props: { readonly before: Plan; readonly after: Plan; readonly isFamily: boolean }) {
+  const { before, after } = props;
+  const lines = listBenefitChanges(before, after, props.isFamily);
   const [from, to] = [findKind(before).variant, findKind(after).variant];
   return (
     <>

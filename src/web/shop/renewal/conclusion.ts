@@ -4,12 +4,12 @@ import { toDollars } from '../../../plan/care/cost-sharing.ts';
 import { lacksSpecialtyDrug } from '../../../plan/drugs/notes.ts';
 import { say, t } from '../../messages/language.ts';
 import { describeLevel } from '../../messages/levels.ts';
-import type { Conclusion } from '../../ui/band.tsx';
+import type { Headline } from '../../ui/band.tsx';
 import { toDayName } from '../../ui/deadline.ts';
 import { describePeriod } from '../../ui/period.ts';
 import type { Renewing } from './renewing.ts';
 
-export function concludeRenewal(renewing: Renewing): Conclusion {
+export function concludeRenewal(renewing: Renewing): Headline {
   const { planYear: year, renewal } = renewing.quote;
   switch (renewing.kind) {
     case 'insurer-leaves': {
@@ -46,7 +46,7 @@ export function concludeRenewal(renewing: Renewing): Conclusion {
   }
 }
 
-function concludeStaying(renewing: Renewing): Conclusion {
+function concludeStaying(renewing: Renewing): Headline {
   const { changes, hasCheaper } = renewing;
   const others = hasCheaper
     ? t('A cheaper plan below may cover less.')
@@ -68,7 +68,7 @@ function urgeToChoose({ switching: { status, deadline } }: Renewing): string {
   return status === 'over' ? t('Ask the Marketplace if you can still enroll.') : t('Pick a new plan.');
 }
 
-function concludeMedicare({ quote, medicare, isAllMedicare, lostCredit, now }: Renewing): Conclusion {
+function concludeMedicare({ quote, medicare, isAllMedicare, lostCredit, now }: Renewing): Headline {
   const year = quote.planYear;
   const ends = t('The tax credit usually ends when Medicare can start.');
   if (isAllMedicare) {

@@ -28,13 +28,13 @@ const rules = {
   costOfAnotherInsurer: 'Lowest cost from another insurer',
 } as const;
 
-interface Given {
+interface Props {
   readonly query: Query;
   readonly of: Renewing;
 }
 
 /** What happens if the shopper does nothing, next to the alternatives. */
-export function RenewalCard({ query, of: renewing, scale }: Given & { readonly scale: number }) {
+export function RenewalCard({ query, of: renewing, scale }: Props & { readonly scale: number }) {
   const { quote, items } = renewing;
   const year = quote.planYear - 1;
   return (
@@ -129,7 +129,7 @@ function CurrentPlan({ of: { quote, before } }: { readonly of: Renewing }) {
   );
 }
 
-function Links({ query, of: { quote, items, isAllMedicare } }: Given) {
+function Links({ query, of: { quote, items, isAllMedicare } }: Props) {
   const { previous, item, netPremium } = quote.renewal;
   const checked = query.getAll('compare');
   const own = [previous, ...(item ? [item] : [])].map(toPublicId);

@@ -11,10 +11,14 @@ export interface Renewing extends Conclusion {
   readonly items: readonly QuoteItem[];
 }
 
-export function toRenewing(request: QuoteRequest, given: Quote, now = new Date()): Renewing | undefined {
-  const { renewal, state, planYear } = given;
+export function toRenewing(
+  request: QuoteRequest,
+  renewalQuote: Quote,
+  now = new Date(),
+): Renewing | undefined {
+  const { renewal, state, planYear } = renewalQuote;
   if (renewal === undefined) return undefined;
-  const quote = { ...given, renewal };
+  const quote = { ...renewalQuote, renewal };
   const conclusion = conclude(request, quote);
   const { option, mustChoose, isAllMedicare } = conclusion;
   const others = isAllMedicare ? [] : renewal.alternatives.map(({ item }) => item);

@@ -1,19 +1,19 @@
 import { Field } from '../field.tsx';
 
-export function NameField(given: {
+export function NameField(props: {
   readonly id: string;
   readonly label: string;
   readonly value: string;
   readonly onInput: (value: string) => void;
 }) {
   return (
-    <Field for={given.id} label={given.label}>
+    <Field for={props.id} label={props.label}>
       <input
-        id={given.id}
+        id={props.id}
         maxLength={100}
         autocomplete="off"
-        value={given.value}
-        onInput={({ currentTarget }) => given.onInput(currentTarget.value)}
+        value={props.value}
+        onInput={({ currentTarget }) => props.onInput(currentTarget.value)}
       />
     </Field>
   );

@@ -6,7 +6,7 @@ import { say } from '../../messages/language.ts';
 import { siteName } from '../../site.ts';
 import type { Agency } from './agency.ts';
 
-interface Given {
+interface Props {
   readonly agency: Agency;
   /** What the document is, and for whom: `2027 health plans for Pat Lee`. */
   readonly subject: string;
@@ -23,8 +23,8 @@ interface Given {
   readonly children: ComponentChildren;
 }
 
-export function Paper({ agency, subject, title, lead, smallPrint, children, ...given }: Given) {
-  const classes = ['letter', given.isOnePage && 'one-page', given.isPrintOnly && 'print-only'];
+export function Paper({ agency, subject, title, lead, smallPrint, children, ...props }: Props) {
+  const classes = ['letter', props.isOnePage && 'one-page', props.isPrintOnly && 'print-only'];
   return (
     <article class={classes.filter(Boolean).join(' ')} lang={say.language} aria-label={subject}>
       <header translate={false}>
@@ -52,11 +52,11 @@ export function Paper({ agency, subject, title, lead, smallPrint, children, ...g
 }
 
 /** What the reader should do, and by when. */
-export function NextStep(given: { readonly title: string; readonly children?: ComponentChildren }) {
+export function NextStep(props: { readonly title: string; readonly children?: ComponentChildren }) {
   return (
     <section class="next-step">
-      <h2>{given.title}</h2>
-      <p>{given.children}</p>
+      <h2>{props.title}</h2>
+      <p>{props.children}</p>
     </section>
   );
 }

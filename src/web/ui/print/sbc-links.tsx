@@ -1,10 +1,10 @@
 import { t } from '../../messages/language.ts';
 
 /** The address of each plan's Summary of Benefits and Coverage, written out for paper. */
-export function SbcLinks(given: {
+export function SbcLinks(props: {
   readonly plans: readonly { readonly name: string; readonly url: string | undefined }[];
 }) {
-  if (given.plans.every(({ url }) => url === undefined))
+  if (props.plans.every(({ url }) => url === undefined))
     return (
       <p>
         {t('Summary of Benefits and Coverage (SBC)')}: {t('Ask the insurer')}
@@ -13,7 +13,7 @@ export function SbcLinks(given: {
   return (
     <div>
       <b>{t('Summary of Benefits and Coverage (SBC)')}</b>
-      {given.plans.map(({ name, url }, at) => (
+      {props.plans.map(({ name, url }, at) => (
         <p key={at}>
           {name}: {url === undefined ? t('Ask the insurer') : <a href={url}>{url}</a>}
         </p>

@@ -6,13 +6,13 @@ import type { Request, Response, Tasks } from './tasks.ts';
 export const startWorker = () => new Worker(toAssetUrl('files.js'), { type: 'module' });
 export const notLoaded = 'The file tools could not be loaded. Reload the page.';
 
-export const toRequest = <Name extends keyof Tasks>(name: Name, given: Parameters<Tasks[Name]>[0]) =>
-  ({ name, given, connection: { url: baseUrl, token: readToken() ?? '' } }) as Request;
+export const toRequest = <Name extends keyof Tasks>(name: Name, input: Parameters<Tasks[Name]>[0]) =>
+  ({ name, input, connection: { url: baseUrl, token: readToken() ?? '' } }) as Request;
 
 /** Runs a task that leaves nothing behind in a worker of its own, so that an import can go on meanwhile. */
 export function askWorker<Name extends keyof Tasks>(
   name: Name,
-  given: Parameters<Tasks[Name]>[0],
+  input: Parameters<Tasks[Name]>[0],
 ): Promise<ReturnType<Tasks[Name]>> {
   const own = startWorker();
   return new Promise<ReturnType<Tasks[Name]>>((resolve, reject) => {
@@ -23,7 +23,7 @@ export function askWorker<Name extends keyof Tasks>(
       // The worker answers with the result of the task.
       else resolve(data.result as ReturnType<Tasks[Name]>);
     };
-    own.postMessage(toRequest(name, given));
+    own.postMessage(toRequest(name, input));
   }).finally(() => own.terminate());
 }
 

@@ -28,7 +28,7 @@ import { type MarketWrites, type Saved, Saving, Writes } from './writes.ts';
 /** How the page asks, and what it gets. */
 export interface Tasks {
   /** Says what files would change. */
-  check(given: {
+  check(input: {
     readonly files: readonly File[];
     /** Whether also plans are changed that somebody else has changed. */
     readonly overwrites: boolean;
@@ -40,17 +40,17 @@ export interface Tasks {
     readonly isConfirmed: boolean;
   }): Checked;
   /** Writes what `check` has found, or what is left of it. */
-  save(given: object): Saved;
+  save(input: object): Saved;
   /** Writes what was there before `save`. */
-  undo(given: object): Saved;
+  undo(input: object): Saved;
   /** Writes the plans of a list to a workbook. */
-  download(given: { readonly query: string }): Downloaded;
+  download(input: { readonly query: string }): Downloaded;
   /** Reads an employer's census. */
-  census(given: Spreadsheet & Pick<Terms, 'kind' | 'effectiveDate'>): Census | Stopped;
+  census(input: Spreadsheet & Pick<Terms, 'kind' | 'effectiveDate'>): Census | Stopped;
   /** Reads a broker's list of clients. */
-  book(given: Spreadsheet & { readonly planYear: number }): Book | Stopped;
+  book(input: Spreadsheet & { readonly planYear: number }): Book | Stopped;
   /** Writes any sheets to a workbook. */
-  write(given: { readonly sheets: readonly Sheet[] }): Blob;
+  write(input: { readonly sheets: readonly Sheet[] }): Blob;
 }
 
 export interface Spreadsheet {
@@ -100,7 +100,7 @@ export interface Downloaded {
 export type Request = {
   readonly [Name in keyof Tasks]: {
     readonly name: Name;
-    readonly given: Parameters<Tasks[Name]>[0];
+    readonly input: Parameters<Tasks[Name]>[0];
     readonly connection: { readonly url: string; readonly token: string };
   };
 }[keyof Tasks];
@@ -115,16 +115,16 @@ const onProgress = (progress: number) => say({ progress });
 let saving: Saving | undefined;
 let formerMarkets: MarketWrites | undefined;
 
-async function check(api: FilesApi, given: Parameters<Tasks['check']>[0]): Promise<Checked> {
-  const files = await openFiles(given.files);
+async function check(api: FilesApi, input: Parameters<Tasks['check']>[0]): Promise<Checked> {
+  const files = await openFiles(input.files);
   if (files === undefined)
     throw new ExplainedError('This is not a table. Choose a workbook, a CSV file, or CMS Public Use Files.');
-  const { overwrites, removesMissing } = given;
+  const { overwrites, removesMissing } = input;
   const org = api.claims.org ?? (await findOrg(api));
   const steps = readSteps(files, {
     org,
-    scope: given.isExtract ? 'extract' : 'listed',
-    isConfirmed: given.isConfirmed,
+    scope: input.isExtract ? 'extract' : 'listed',
+    isConfirmed: input.isConfirmed,
     stored: new SinglePlans(api, org),
     rules: { subject: api.claims.sub ?? '', overwrites, removesMissing },
   });
@@ -215,22 +215,22 @@ function toStopped(error: unknown): Stopped {
   return { stop: error.message, review: error.review };
 }
 
-async function run({ name, given, connection }: Request): Promise<unknown> {
-  if (name === 'write') return await writeWorkbook(given.sheets);
+async function run({ name, input, connection }: Request): Promise<unknown> {
+  if (name === 'write') return await writeWorkbook(input.sheets);
   if (name === 'census')
-    return await readCensus(given.file, given.kind, given.effectiveDate, given.corrections).catch(toStopped);
-  if (name === 'book') return await readBook(given.file, given.planYear, given.corrections).catch(toStopped);
+    return await readCensus(input.file, input.kind, input.effectiveDate, input.corrections).catch(toStopped);
+  if (name === 'book') return await readBook(input.file, input.planYear, input.corrections).catch(toStopped);
   const api = new FilesApi(connection);
-  if (name === 'check') return await check(api, given);
-  if (name === 'download') return await download(api, given);
+  if (name === 'check') return await check(api, input);
+  if (name === 'download') return await download(api, input);
   if (saving === undefined) throw new ExplainedError('There is nothing to save.');
   if (name === 'undo') saving = new Saving(api, saving.undo, false, formerMarkets);
   return await saving.run(onProgress);
 }
 
-function listFiles({ name, given }: Request): readonly File[] {
-  if (name === 'census' || name === 'book') return [given.file];
-  return name === 'check' ? given.files : [];
+function listFiles({ name, input }: Request): readonly File[] {
+  if (name === 'census' || name === 'book') return [input.file];
+  return name === 'check' ? input.files : [];
 }
 
 /** Whether browsers still read files: not if they were saved or removed since they were chosen. */
