@@ -33,6 +33,8 @@ export interface Client {
   readonly remarks?: readonly string[];
   /** With the plan, all that may be sent to the API. Undefined if there are problems. */
   readonly household?: Household;
+  /** What could be read despite the problems, for the broker to correct. An unreadable age is `NaN`. */
+  readonly draft?: Household;
   /** The last day of other coverage. Only a household from the plan finder has it. */
   readonly coverageEnds?: string | undefined;
   /** Each names its row and column. */

@@ -15,6 +15,7 @@ import { incomeColumns, readIncome } from './income.ts';
 import { findPlanText, listCells } from './policy-cells.ts';
 import { readStated } from './stated.ts';
 import type { Policies, Policy } from './tax-households.ts';
+import { listUnreadablePeople } from './unreadable-people.ts';
 
 type Rows = Policy['rows'];
 
@@ -114,7 +115,8 @@ function readPeople({ row: head, dependents }: Family) {
         'does not fit the people who are listed: say for each person whether they are covered',
       );
     const role = members.length > 1 && relationship === 'self' ? undefined : relationship;
-    const describe = (people: ListedPerson[], prefix: string, hasWaived: boolean) => {
+    const describe = (read: ListedPerson[], prefix: string, hasWaived: boolean, relative = role) => {
+      const people = read.length > 0 ? read : listUnreadablePeople(row, prefix, relative);
       const named = readMembers(row, prefix, people.length, head);
       return people.map((each, at) => ({
         row,
@@ -129,7 +131,7 @@ function readPeople({ row: head, dependents }: Family) {
         isApart ? 'dependent.' : '',
         coverage === 'waived',
       ),
-      ...relatives.flatMap(({ read, prefix, hasWaived }) => describe(read(), prefix, hasWaived)),
+      ...relatives.flatMap((each) => describe(each.read(), each.prefix, each.hasWaived, each.relationship)),
     ];
   };
   for (const { row } of dependents) {

@@ -214,7 +214,10 @@ export function toClients(policies: Policies): Client[] {
         remarks: [...(client.remarks ?? []), remark],
         sharesWith: others.map(({ client: { row, planId, insurer = '' } }) => ({ row, planId, insurer })),
       }),
-      ...(problems.length === 0 && { household: { ...home, people: people.map(({ person }) => person) } }),
+      [problems.length === 0 ? 'household' : 'draft']: {
+        ...home,
+        people: people.map(({ person }) => person),
+      },
       problems: isAffected
         ? [`${file} row ${client.row}: shares a tax credit with row ${rows}, which has an error.`]
         : own,
