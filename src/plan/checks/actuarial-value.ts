@@ -3,7 +3,6 @@
  * designs out of range. Only its change is used, on top of the value that the insurer filed.
  */
 import { findActuarialValue } from '../expected/actuarial-value.ts';
-import { tableYear } from '../expected/table.ts';
 import { findKind } from '../kind.ts';
 import { toPlanCard } from '../rating/rate-card.ts';
 import type { Plan } from '../types.ts';
@@ -20,12 +19,15 @@ export interface ValueEstimate {
   readonly isHighlighted: boolean;
 }
 
+/** Whose prices apply to a plan that states no year. */
+const assumedYear = 2026;
+
 /** @param before the variant as it is stored */
 export function estimateActuarialValue(before: Plan, after: Plan): ValueEstimate {
   const share = Number(after.attributes?.['actuarialValue']);
   const filed = share > 0 && share <= 1 ? Math.round(share * 10_000) / 100 : undefined;
   const [from, to] = [before, after].map((plan) =>
-    findActuarialValue(toPlanCard({ ...plan, premiums: [] }), after.planYear ?? tableYear),
+    findActuarialValue(toPlanCard({ ...plan, premiums: [] }), after.planYear ?? assumedYear),
   );
   // Adding 0 turns -0 into 0.
   const change = from === undefined || to === undefined ? undefined : Math.round((to - from) * 1000) / 10 + 0;

@@ -1,4 +1,5 @@
 /** How rates may vary by age (45 CFR 147.102; CMS, Guidance Regarding Age Curves and State Reporting, December 16, 2016). */
+import { type Dated, findInForce } from '../dated.ts';
 import type { PlanKind } from '../kind.ts';
 import type { Plan } from '../types.ts';
 
@@ -9,13 +10,16 @@ export const ageCurve: readonly number[] = [
   1865, 1952, 2040, 2135, 2230, 2333, 2437, 2548, 2603, 2714, 2810, 2873, 2952, 3000,
 ];
 
-/** Until then, children had other factors. */
-const firstYear = 2018;
-
-/** States with their own curve or without age rating, and the territories, where the federal rule does not apply. */
-const ownCurves = new Set('AL DC MA MN MS NY OR UT VT AS GU MP PR VI'.split(' '));
+/**
+ * States with their own curve or without age rating, and the territories, where the federal rule does not apply. Before
+ * 2018, the federal curve had other factors for children.
+ */
+export const ownCurves: Dated<Readonly<Record<'allMarkets' | 'smallGroupOnly', readonly string[]>>> = {
+  2018: { allMarkets: 'AL DC MA MN MS NY OR UT VT AS GU MP PR VI'.split(' '), smallGroupOnly: ['NJ'] },
+};
 
 export function followsFederalCurve({ state, planYear = 0 }: Plan, { market }: PlanKind): boolean {
-  if (state === undefined || planYear < firstYear || market === 'other') return false;
-  return state === 'NJ' ? market === 'individual' : !ownCurves.has(state);
+  const own = findInForce(ownCurves, planYear);
+  if (state === undefined || own === undefined || market === 'other') return false;
+  return own.smallGroupOnly.includes(state) ? market === 'individual' : !own.allMarkets.includes(state);
 }

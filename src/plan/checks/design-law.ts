@@ -37,7 +37,7 @@ const wide: ValueMargins = { standard: 4, exchangeSilver: 4, reduced: 1 };
 
 const guidance = (year: number) => `CMS, Premium Adjustment Percentage guidance for the ${year} benefit year`;
 
-const designLaw: Readonly<Record<number, DesignLaw>> = {
+export const designLaw: Readonly<Record<number, DesignLaw>> = {
   2023: {
     maximums: { source: guidance(2023), standard: 9100, silver73: 7250, silver87And94: 3000 },
     hsa: { source: 'Rev. Proc. 2022-24', deductible: 1500, maximum: 7500 },

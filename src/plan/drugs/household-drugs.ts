@@ -45,7 +45,7 @@ export class HouseholdDrugs {
   readonly #data: DrugData;
   readonly #asked: readonly Omit<CoveredDrug, keyof Coverage>[];
   readonly #enrollees: readonly QuotePerson[];
-  readonly #market: Market | undefined;
+  readonly #market: Market;
   readonly #typical = new Map<string, TypicalDrug>();
   #lists: readonly DrugList[] | undefined;
   /** Most of a county's plans share their list with others. */
@@ -55,7 +55,7 @@ export class HouseholdDrugs {
     people: readonly QuotePerson[],
     enrollees: readonly QuotePerson[],
     data: DrugData,
-    market?: Market,
+    market: Market,
     months = 12,
   ) {
     this.#enrollees = enrollees;
@@ -126,10 +126,9 @@ export class HouseholdDrugs {
   /** Returns what the person would take: the drug or, if only that is listed, its generic. */
   findTypical({ rxcui, alternative = rxcui }: CoveredDrug): TypicalDrug {
     const { lists, catalog } = this.#data;
-    this.#lists ??= [
-      ...new Set((this.#market ? listPlanIds(this.#market) : []).flatMap((id) => lists.get(id) ?? [])),
-    ];
-    const typical = this.#typical.get(alternative) ?? findTypical(alternative, this.#lists, catalog);
+    this.#lists ??= [...new Set(listPlanIds(this.#market).flatMap((id) => lists.get(id) ?? []))];
+    const typical =
+      this.#typical.get(alternative) ?? findTypical(alternative, this.#lists, catalog, this.#market.planYear);
     this.#typical.set(alternative, typical);
     return typical;
   }
@@ -167,8 +166,6 @@ export class HouseholdDrugs {
 
 const assumesNothing = ({ estimate }: Partial<EstimatedDrug> = {}): boolean =>
   estimate?.priceSource === 'request' && !estimate.isServiceAssumed && estimate.insulinCap === undefined;
-
-export const noDrugs = new HouseholdDrugs([], [], noDrugData);
 
 /** Returns the benefit that pays for a drug, if its tier says which. */
 export function findService({ listing }: Coverage, plan: PlanCard): string | undefined {

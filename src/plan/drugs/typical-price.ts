@@ -1,4 +1,5 @@
 /** What one fill of a drug typically costs. A drug has one price in all plans, so that they can be compared. */
+import { type Dated, findInForceOrFirst } from '../dated.ts';
 import type { Catalog } from './catalog.ts';
 import { findCoverage } from './coverage.ts';
 import type { DrugList } from './lists.ts';
@@ -14,13 +15,21 @@ export interface TypicalDrug {
 }
 
 /**
- * The two higher prices are the averages for brands and specialty drugs in CMS's 2026 Actuarial Value Calculator. Its $33 for
- * generics is the mean of very skewed prices, and picks worse plans than $15.
+ * In cents. The two higher prices are the averages in that year's Actuarial Value Calculator from CMS. Its average for
+ * generics ($33 in 2026) is the mean of very skewed prices, and picks worse plans than $15.
  */
-const [genericPrice, brandPrice, specialtyPrice] = [15_00, 763_00, 6_474_00];
+export const typicalPrices: Dated<Readonly<Record<'generic' | 'brand' | 'specialty', number>>> = {
+  2026: { generic: 15_00, brand: 763_00, specialty: 6_474_00 },
+};
 
 /** @param lists each of the market's lists once */
-export function findTypical(rxcui: string, lists: readonly DrugList[], catalog: Catalog): TypicalDrug {
+export function findTypical(
+  rxcui: string,
+  lists: readonly DrugList[],
+  catalog: Catalog,
+  planYear: number,
+): TypicalDrug {
+  const prices = findInForceOrFirst(typicalPrices, planYear);
   const drug = catalog.drugs.get(rxcui);
   const found = lists.flatMap((list) => {
     const { coverage, listing, listedAs } = findCoverage(rxcui, list, catalog);
@@ -37,9 +46,9 @@ export function findTypical(rxcui: string, lists: readonly DrugList[], catalog: 
     drug === undefined
       ? twice(({ kind }) => kind !== undefined && kind !== 'free' && kind !== 'generic') > found.length
       : drug.brand !== undefined || twice(({ isAsBrand }) => isAsBrand) > found.length;
-  if (isSpecial) return { price: isBrand ? specialtyPrice : brandPrice, isSpecial, kind: 'specialty' };
+  if (isSpecial) return { price: isBrand ? prices.specialty : prices.brand, isSpecial, kind: 'specialty' };
   return {
-    price: isBrand ? brandPrice : genericPrice,
+    price: isBrand ? prices.brand : prices.generic,
     isSpecial,
     kind: isBrand ? 'preferred-brand' : 'generic',
   };

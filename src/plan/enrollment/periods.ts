@@ -23,7 +23,7 @@ export interface Period {
 const federalSource = 'https://www.healthcare.gov/quick-guide/dates-and-deadlines/';
 
 /** By plan year, and by the state of an exchange. `US` is HealthCare.gov. */
-const periods: Readonly<Record<number, Readonly<Record<string, Period>>>> = {
+export const periods: Readonly<Record<number, Readonly<Record<string, Period>>>> = {
   2026: {
     // 45 CFR 155.410(e)(4)
     US: {

@@ -1,41 +1,38 @@
 /** How likely each kind of year is. Age and past use change nothing else. */
 import type { QuotePerson } from '../types.ts';
-import { ageGroupEnds, cumulativeShares, shiftsByUse } from './table.ts';
+import { ageGroupEnds, type CostTable, kindCount, shiftsByUse } from './table.ts';
 
 /** One number for each kind of year. */
 export type ByKind = readonly number[];
-
-export const kindCount = cumulativeShares.length + 1;
 
 /** From this many visits and fills a year, use is medium or high. */
 const mediumUse = 4;
 const highUse = 20;
 
-const logOdds = cumulativeShares.map((share) => Math.log(share / (1 - share)));
-
-function toChances([shift, spread]: readonly [number, number]): ByKind {
+function toChances({ cumulativeShares }: CostTable, [shift, spread]: readonly [number, number]): ByKind {
+  const logOdds = cumulativeShares.map((share) => Math.log(share / (1 - share)));
   const atMost = [...logOdds.map((odds) => 1 / (1 + Math.exp((shift - odds) / spread))), 1];
   return atMost.map((share, kind) => share - (atMost[kind - 1] ?? 0));
 }
 
-/** Those of CMS's standard population. */
-export const standardChances = toChances([0, 1]);
+/** Returns the chances of CMS's standard population. */
+export const listStandardChances = (table: CostTable): ByKind => toChances(table, [0, 1]);
 
 /** @param knownUses the visits and fills that the person has named for 12 months. Naming few does not mean having few. */
-export function listChances({ age, pastUse }: QuotePerson, knownUses: number): ByKind {
+function listChances(table: CostTable, { age, pastUse }: QuotePerson, knownUses: number): ByKind {
   const groups =
     shiftsByUse[pastUse ?? (knownUses >= highUse ? 'high' : knownUses >= mediumUse ? 'medium' : 'unknown')];
-  return toChances(groups[ageGroupEnds.findIndex((end) => age < end)] ?? groups[4]);
+  return toChances(table, groups[ageGroupEnds.findIndex((end) => age < end)] ?? groups[4]);
 }
 
 /**
  * Returns the chances of each level of use that the named care reaches, of which the most expensive counts. At some ages,
  * medium use costs less than unknown use, but naming a drug is no sign of better health.
  */
-export const listChancesReached = (person: QuotePerson, knownUses: number): ByKind[] =>
+export const listChancesReached = (table: CostTable, person: QuotePerson, knownUses: number): ByKind[] =>
   (person.pastUse === undefined ? [0, mediumUse, highUse] : [0])
     .filter((uses) => uses <= knownUses)
-    .map((uses) => listChances(person, uses));
+    .map((uses) => listChances(table, person, uses));
 
 export function findAverage(costs: ByKind, chances: ByKind): number {
   let sum = 0;

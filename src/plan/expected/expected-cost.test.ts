@@ -4,7 +4,7 @@ import { ask, makeMarket, makePlan } from '../market.fixture.ts';
 import { toPlanCard } from '../rating/rate-card.ts';
 import { findActuarialValue } from './actuarial-value.ts';
 import { roundEstimate } from './notes.ts';
-import { tableServices } from './table.ts';
+import { tableServices } from './services.ts';
 
 const benefit = (code, terms) => ({ code, covered: true, ...terms });
 const design = {

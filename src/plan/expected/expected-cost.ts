@@ -10,7 +10,8 @@ import type { QuotePerson } from '../types.ts';
 import { type ByKind, findAverage, findPercentile, listChancesReached } from './chances.ts';
 import { type SpreadUse, spreadCare } from './kinds-of-year.ts';
 import { findStatedPhases, priceKinds } from './price-kinds.ts';
-import { tableServices } from './table.ts';
+import { tableServices } from './services.ts';
+import { findCostTable } from './table.ts';
 
 /** One year in ten is worse. */
 const badYearShare = 0.9;
@@ -61,13 +62,14 @@ export class ExpectedCosts {
     const at = 2 * months + (enrollees.length === 1 ? 0 : 1);
     usualYears[at] ??= new WeakMap();
     this.#usualYears = usualYears[at];
+    const table = findCostTable(planYear);
     this.#members = enrollees.map((person, enrollee) => {
-      const yearly = listKnownCare(person, insulinCap, 12);
+      const yearly = listKnownCare(person, planYear, insulinCap, 12);
       const count = yearly.reduce((sum, use) => sum + use.count, drugs.countYearlyFills(enrollee));
       return {
-        care: months === 12 ? yearly : listKnownCare(person, insulinCap, months),
+        care: months === 12 ? yearly : listKnownCare(person, planYear, insulinCap, months),
         hasKnownCare: count > 0,
-        chances: listChancesReached(person, count),
+        chances: listChancesReached(table, person, count),
         spread: [],
       };
     });
@@ -108,7 +110,7 @@ export class ExpectedCosts {
 
   /** Returns the services whose price in this plan had to be assumed. */
   listAssumed(plan: PlanCard): readonly string[] {
-    let services = listUnpriced(plan);
+    let services: readonly string[] = listUnpriced(plan);
     for (const [enrollee, member] of this.#members.entries()) {
       for (const { service, count } of member.hasKnownCare
         ? this.#listKnown(plan, enrollee, member).covered
@@ -185,8 +187,13 @@ function findHighestAverage(year: ByKind, chances: readonly ByKind[]): number {
 }
 
 /** Someone who is pregnant has a birth, unless her own care already has one. */
-function listKnownCare(person: QuotePerson, insulinCap: InsulinCap | undefined, months: number): Use[] {
-  const named = listUses(person, insulinCap, months);
+function listKnownCare(
+  person: QuotePerson,
+  planYear: number,
+  insulinCap: InsulinCap | undefined,
+  months: number,
+): Use[] {
+  const named = listUses(person, planYear, insulinCap, months);
   const lacksBirth = person.isPregnant && !named.some(({ service }) => service === 'childbirth');
-  return lacksBirth ? [...named, ...listUses({ age: person.age, careYear: 'birth' })] : named;
+  return lacksBirth ? [...named, ...listUses({ age: person.age, careYear: 'birth' }, planYear)] : named;
 }

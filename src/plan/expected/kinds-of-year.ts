@@ -1,7 +1,6 @@
 /** One person's care in each kind of year, whatever the plan. Amounts are in cents, and counts have fractions. */
 import { isDrug, type Use } from '../care/care-cost.ts';
-import { kindCount } from './chances.ts';
-import { careByService, daysPerStay, priceGrowth, tableYear } from './table.ts';
+import { daysPerStay, findCostTable, kindCount } from './table.ts';
 
 /** What decides the charge for the uses of one service, besides their number and price. */
 export interface UseTerms {
@@ -56,7 +55,8 @@ export function spreadCare(known: readonly Use[], planYear: number, months = 12)
       prices: inEveryKind(use.price),
     }),
   );
-  const toCents = 100 * priceGrowth ** (planYear - tableYear);
+  const { priceYear, priceGrowth, careByService } = findCostTable(planYear);
+  const toCents = 100 * priceGrowth ** (planYear - priceYear);
   for (const [service, table] of Object.entries(careByService)) {
     const own = known.filter((use) => use.service === service);
     const earlier = own.reduce((sum, { count }) => sum + count, 0);

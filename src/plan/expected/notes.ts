@@ -5,7 +5,7 @@ import { toWholeWorstCase } from '../drugs/notes.ts';
 import { roundToTen } from '../money.ts';
 import type { PlanNote } from '../quote/note-codes.ts';
 import type { QuoteItem } from '../types.ts';
-import { tableServices } from './table.ts';
+import { tableServices } from './services.ts';
 
 /** Whether a plan lacks so many prices that its estimate is rough, as in the files of state exchanges. */
 const isRough = (assumed: readonly string[]): boolean => 2 * assumed.length > tableServices.length;

@@ -6,9 +6,9 @@ import { findLimits, type Use } from '../care/care-cost.ts';
 import { chargeCopay, findTariff, type Phase } from '../care/tariff.ts';
 import { toCents } from '../money.ts';
 import type { Limit, PlanCard } from '../rating/rate-card.ts';
-import { type ByKind, kindCount } from './chances.ts';
+import type { ByKind } from './chances.ts';
 import { type SpreadUse, toUseTerms } from './kinds-of-year.ts';
-import { usualCoinsurance } from './table.ts';
+import { kindCount, usualCoinsurance } from './table.ts';
 
 export type Design = Pick<PlanCard, 'kind' | 'limits' | 'benefits'>;
 

@@ -36,19 +36,20 @@ export class HouseholdCosts {
     state: string,
     drugData: DrugData,
   ) {
-    const cap = findInsulinCap(state, market.planYear);
+    const { planYear } = market;
+    const cap = findInsulinCap(state, planYear);
     const months = countMonths(request);
     this.months = months;
     this.size = enrollees.length;
     this.insulinCap = cap;
-    this.#care = enrollees.map((person) => listUses(person, cap, months));
+    this.#care = enrollees.map((person) => listUses(person, planYear, cap, months));
     this.drugs = new HouseholdDrugs(request.people, enrollees, drugData, market, months);
     this.hasCare = !this.drugs.isEmpty || this.#care.some((uses) => uses.length > 0);
     this.usesInsulin =
       this.drugs.hasInsulin ||
-      enrollees.some((person) => listCare(person).some(({ service }) => service === 'insulin'));
+      enrollees.some((person) => listCare(person, planYear).some(({ service }) => service === 'insulin'));
     this.expected = wantsExpectedCost(request)
-      ? new ExpectedCosts(enrollees, this.drugs, market.planYear, months, cap)
+      ? new ExpectedCosts(enrollees, this.drugs, planYear, months, cap)
       : undefined;
   }
 

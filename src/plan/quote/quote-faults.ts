@@ -1,4 +1,4 @@
-import { findDefaultPrice } from '../care/care-years.ts';
+import { hasDefaultPrice } from '../care/care-years.ts';
 import { maxDrugs } from '../drugs/catalog.ts';
 import { needsCoverage } from '../subsidy/applicants.ts';
 import type { QuoteRequest } from '../types.ts';
@@ -58,7 +58,7 @@ export function findQuoteFaults(request: QuoteRequest): { pointer: string; detai
     add('/people', `must have at most ${maxDrugs} drugs in all`);
   for (const [index, { care = [] }] of people.entries()) {
     for (const [entry, { service, price }] of care.entries()) {
-      if ((price ?? findDefaultPrice(service)) !== undefined) continue;
+      if (price !== undefined || hasDefaultPrice(service)) continue;
       add(`/people/${index}/care/${entry}/price`, 'is required, because this service has no default price');
     }
   }

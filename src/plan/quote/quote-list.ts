@@ -1,6 +1,6 @@
 /** Filters and counts the offers of a quote. */
 import { findHouseholdLimit } from '../care/care-cost.ts';
-import { noDrugs } from '../drugs/household-drugs.ts';
+import type { HouseholdDrugs } from '../drugs/household-drugs.ts';
 import { withoutVariant } from '../id.ts';
 import { toMetal } from '../kind.ts';
 import { toCents } from '../money.ts';
@@ -15,7 +15,7 @@ export type Conditions = ReadonlyMap<keyof Filter, (offer: Offer) => boolean>;
 
 const features = ['isHsaEligible', 'isStandardized', 'hasChildDental', 'hasAdultDental'] as const;
 
-export function toConditions(filter: Filter, householdSize: number, drugs = noDrugs): Conditions {
+export function toConditions(filter: Filter, householdSize: number, drugs?: HouseholdDrugs): Conditions {
   const { metalLevel, planType, issuer, objectId, deductibleMax, netPremiumMax } = filter;
   const conditions = new Map<keyof Filter, (offer: Offer) => boolean>();
   const addList = (
@@ -51,7 +51,7 @@ export function toConditions(filter: Filter, householdSize: number, drugs = noDr
       conditions.set(name, ({ plan }) => (plan[name] ?? false) === filter[name]);
   }
   if (filter.coversDrugs !== undefined)
-    conditions.set('coversDrugs', ({ plan }) => drugs.areCoveredBy(plan) === filter.coversDrugs);
+    conditions.set('coversDrugs', ({ plan }) => (drugs?.areCoveredBy(plan) ?? true) === filter.coversDrugs);
   return conditions;
 }
 
@@ -71,7 +71,7 @@ const maxFacetValues = 50;
 export function countFacets(
   offers: readonly Offer[],
   conditions: Conditions,
-  drugs = noDrugs,
+  drugs: HouseholdDrugs,
 ): Quote['facets'] {
   const count = (name: keyof Filter, read: (plan: PlanCard) => string | undefined) => {
     const counts = new Map<string, { value: string; count: number }>();

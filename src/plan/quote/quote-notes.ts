@@ -1,6 +1,6 @@
 /** What a quote has assumed, and what the household should know before it relies on it. */
 
-import { listUses } from '../care/care-years.ts';
+import { listCare } from '../care/care-years.ts';
 import { variantLabels } from '../id.ts';
 import { fromCents } from '../money.ts';
 import { noteFictional } from '../rating/fictional.ts';
@@ -96,7 +96,7 @@ function* notePeople({ request, market, place, assistance, household }: Quoted):
   }
 }
 
-function* notePlans({ request, assistance, costs, hidesCatastrophic }: Quoted): Notes {
+function* notePlans({ request, market, assistance, costs, hidesCatastrophic }: Quoted): Notes {
   if (hidesCatastrophic) {
     yield [
       'catastrophic-exemption',
@@ -115,7 +115,7 @@ function* notePlans({ request, assistance, costs, hidesCatastrophic }: Quoted): 
       'The expected cost is an estimate: the average for people of your age and use of care, in network, with any care that you named and a birth for anyone who is pregnant. One year in ten costs as much as the bad year, or more. Neither knows your health or local prices.',
     ];
   }
-  if (assistance.enrollees.some((each) => listUses(each).length > 0)) {
+  if (assistance.enrollees.some((each) => listCare(each, market.planYear).length > 0)) {
     yield [
       'care',
       'Care is priced in network and in the order given, with the premiums for all months of coverage. Of the limits on a benefit, only visits per year are applied. Actual prices vary.',

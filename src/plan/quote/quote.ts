@@ -1,6 +1,6 @@
 /** Which plans a household can buy, and what each will cost: the answer to `POST /v1/quotes`. */
 
-import { careYears, defaultPrices, findDefaultPrice } from '../care/care-years.ts';
+import { describeCareExamples } from '../care/care-years.ts';
 import { type DrugData, noDrugData } from '../drugs/household-drugs.ts';
 import { withoutMixing } from '../rating/fictional.ts';
 import { hasTiers, type Market, oncePerMarket } from '../rating/market.ts';
@@ -50,6 +50,7 @@ export function quote(
   const matching = filterOffers(offers, conditions);
   const shown = sortOffers(matching, request.sort ?? 'netPremium', costs, offset + limit).slice(offset);
   const picks = include.includes('picks') ? listPicks(offers, costs) : undefined;
+  const examples = include.includes('careYears') ? describeCareExamples(market.planYear) : undefined;
   return {
     planYear: market.planYear,
     months: costs.months,
@@ -81,8 +82,8 @@ export function quote(
       .map(({ plan: { objectId, planName, issuer }, reason }) => ({ objectId, planName, issuer, reason })),
     leftOutTotal: leftOut.length,
     facets: include.includes('facets') ? countFacets(offers, conditions, drugs) : undefined,
-    careYears: include.includes('careYears') ? pricedCareYears : undefined,
-    defaultPrices: include.includes('careYears') ? defaultPrices : undefined,
+    careYears: examples?.careYears,
+    defaultPrices: examples?.defaultPrices,
     assumptions: listAssumptions({
       request,
       market,
@@ -107,9 +108,3 @@ export function isOfKind({ kind }: PlanCard, request: QuoteRequest): boolean {
 const isDivided = oncePerMarket(({ cards, county }) =>
   cards.some(({ rates }) => variesWithin(rates, county)),
 );
-
-const pricedCareYears = Object.entries(careYears).map(([name, { label, care }]) => ({
-  name,
-  label,
-  care: care.map((each) => ({ ...each, price: each.price ?? findDefaultPrice(each.service) })),
-}));

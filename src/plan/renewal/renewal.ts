@@ -72,7 +72,7 @@ export function renew(
   const { status, plan, offer } = findNextPlan(current.plan, now, markets.crosswalk);
   const { credit, silverVariant } = before.assistance;
   const describeDrugs = (card: PlanCard, data = noDrugData) => {
-    const drugs = new HouseholdDrugs(request.people, now.assistance.enrollees, data);
+    const drugs = new HouseholdDrugs(request.people, now.assistance.enrollees, data, now.market);
     return drugs.findIn(card).map((drug) => drugs.describe(drug, card));
   };
   const lacksYears = (card: PlanCard, data = noDrugData) =>

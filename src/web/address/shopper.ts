@@ -1,6 +1,6 @@
 /** Who shops for a plan, as the parameters of the page have it. `parameters.ts` says which are public. */
 
-import { careYears } from '../../plan/care/care-years.ts';
+import { careYearLabels } from '../../plan/care/care-years.ts';
 import type { Day } from '../../plan/enrollment/periods.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
 import type { Care, CareYearName, Prescription, QuotePerson, QuoteRequest } from '../../plan/types.ts';
@@ -59,7 +59,7 @@ const pastUses = ['low', 'medium', 'high'] as const;
 
 export const hasCare = ({ care }: Pick<ShopperPerson, 'care'>): boolean => care.length > 0;
 
-export const isCareYear = (name: string): name is CareYearName => Object.hasOwn(careYears, name);
+export const isCareYear = (name: string): name is CareYearName => Object.hasOwn(careYearLabels, name);
 
 export const toNumber = (text: string | null): number | undefined => (text ? Number(text) : undefined);
 

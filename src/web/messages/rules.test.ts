@@ -1,7 +1,7 @@
 /** `en.po` must say what the rules say, or translators would translate something else. */
 import { expect, test } from 'bun:test';
 import { noteEstimate } from '../../plan/expected/notes.ts';
-import { tableServices } from '../../plan/expected/table.ts';
+import { tableServices } from '../../plan/expected/services.ts';
 import { ask, makeMarket, makePlan } from '../../plan/market.fixture.ts';
 import { noteCounty, noteMarket } from '../../plan/quote/place-notes.ts';
 import { listNotes } from '../../plan/quote/quote-item.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { careYears, findDefaultPrice } from '../../../plan/care/care-years.ts';
+import { careYearLabels, findCareYear, findDefaultPrice } from '../../../plan/care/care-years.ts';
 import type { Care, Quote } from '../../../plan/types.ts';
 import { isCareYear, type Shopper, type ShopperPerson } from '../../address/shopper.ts';
 import { say, t, toServiceName } from '../../messages/language.ts';
@@ -44,6 +44,7 @@ export function MyCare({ shopper, quote }: { readonly shopper: Shopper; readonly
                 index === 0 ? t('Care that you expect') : t('Care for person {number}, age {age}', values)
               }
               care={care}
+              planYear={quote.planYear}
               onChange={(care) => change(index, { care })}
             />
           </div>
@@ -61,10 +62,11 @@ function PersonCare(props: {
   readonly id: string;
   readonly label: string;
   readonly care: ShopperPerson['care'];
+  readonly planYear: number;
   readonly onChange: (care: ShopperPerson['care']) => void;
 }) {
-  const { id, care, onChange } = props;
-  const entries = typeof care === 'string' ? careYears[care].care : care;
+  const { id, care, planYear, onChange } = props;
+  const entries = typeof care === 'string' ? findCareYear(care, planYear) : care;
   const isOwn = typeof care !== 'string' && care.length > 0;
   return (
     <div>
@@ -77,7 +79,7 @@ function PersonCare(props: {
           }
         >
           <option value="">{t('Nothing in particular')}</option>
-          {Object.entries(careYears).map(([name, { label }]) => (
+          {Object.entries(careYearLabels).map(([name, label]) => (
             <option key={name} value={name}>
               {t(label)}
             </option>
@@ -92,12 +94,13 @@ function PersonCare(props: {
             <CareEntry
               key={`${index} ${entry.service}`}
               entry={entry}
+              planYear={planYear}
               onChange={(changed) => onChange(entries.with(index, changed))}
               onRemove={() => onChange(entries.toSpliced(index, 1))}
             />
           ))}
         </ul>
-        <NewCare onAdd={(entry) => onChange([...entries, entry])} />
+        <NewCare planYear={planYear} onAdd={(entry) => onChange([...entries, entry])} />
       </details>
     </div>
   );
@@ -107,10 +110,11 @@ const countRange = { type: 'number', required: true, min: 0, max: 1_000 } as con
 
 function CareEntry(props: {
   readonly entry: Care;
+  readonly planYear: number;
   readonly onChange: (entry: Care) => void;
   readonly onRemove: () => void;
 }) {
-  const { service, count = 1, price = findDefaultPrice(service) } = props.entry;
+  const { service, count = 1, price = findDefaultPrice(service, props.planYear) } = props.entry;
   const name =
     service === 'insulin' ? t('Insulin, priced as a preferred brand drug') : toServiceName(service);
   const change = (property: 'count' | 'price', input: HTMLInputElement) => {
@@ -147,7 +151,7 @@ function CareEntry(props: {
   );
 }
 
-function NewCare({ onAdd }: { readonly onAdd: (entry: Care) => void }) {
+function NewCare({ planYear, onAdd }: { readonly planYear: number; readonly onAdd: (entry: Care) => void }) {
   const [service, setService] = useState('');
   return (
     <form
@@ -186,7 +190,7 @@ function NewCare({ onAdd }: { readonly onAdd: (entry: Care) => void }) {
           {...toAmountAttributes()}
           required
           name="price"
-          defaultValue={`${findDefaultPrice(service) ?? ''}`}
+          defaultValue={`${findDefaultPrice(service, planYear) ?? ''}`}
         />
       </label>
       <button type="submit">{t('Add')}</button>

@@ -1,6 +1,6 @@
 /** Says who a quote is for. Nothing that affects a price may be missing here. */
 
-import { careYears } from '../../../plan/care/care-years.ts';
+import { careYearLabels } from '../../../plan/care/care-years.ts';
 import { toMoney } from '../../../plan/care/cost-sharing.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
@@ -37,7 +37,7 @@ export const pastUseTexts = { low: '0–3', medium: '4–19', high: '20 or more'
 function describeCare({ people }: Shopper, quote: Quote | undefined): string {
   const labels = people
     .filter((person, index) => hasCare(person) && quote?.people[index]?.isQuoted)
-    .map(({ care }) => (typeof care === 'string' ? t(careYears[care].label) : t('My own list of care')));
+    .map(({ care }) => (typeof care === 'string' ? t(careYearLabels[care]) : t('My own list of care')));
   return [...new Set(labels)].join(', ');
 }
 

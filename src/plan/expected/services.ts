@@ -1,0 +1,21 @@
+/** The services in every year's table. They are apart from `table.ts`, which the page's first download does not need. */
+export const tableServices = [
+  'emergency-room',
+  'hospital-stay',
+  'primary-care',
+  'specialist',
+  'mental-health-outpatient',
+  'imaging',
+  'speech-therapy',
+  'physical-therapy',
+  'preventive-care',
+  'laboratory',
+  'x-ray',
+  'skilled-nursing',
+  'outpatient-facility',
+  'outpatient-surgeon',
+  'generic-drugs',
+  'preferred-brand-drugs',
+  'non-preferred-brand-drugs',
+  'specialty-drugs',
+] as const;
