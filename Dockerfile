@@ -9,6 +9,7 @@ RUN bun install --production --omit=optional --frozen-lockfile --ignore-scripts
 
 FROM oven/bun:${BUN_VERSION}-slim AS planbase
 LABEL org.opencontainers.image.title="Planbase" \
+      org.opencontainers.image.version="1.0.0" \
       org.opencontainers.image.description="Contract-first store and search service for health-plan documents"
 WORKDIR /app
 # Roles listen on one port. The collector counts on 128 MiB, or it would let garbage grow with the machine.

@@ -47,8 +47,7 @@ helm package "$work/planbase" --version "$version" --app-version "$version" --de
 if ! is_published planbase; then
   docker build --tag "$image:$version" \
     --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" \
-    --label "org.opencontainers.image.revision=$GITHUB_SHA" \
-    --label "org.opencontainers.image.version=$version" .
+    --label "org.opencontainers.image.revision=$GITHUB_SHA" .
   docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
   docker push "$image:$version"
 fi

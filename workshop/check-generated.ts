@@ -2,8 +2,10 @@
 import { files as postman } from '../contracts/postman/write.ts';
 import { build } from '../src/web/build.ts';
 import { listStale } from './stale-files.ts';
+import { listOutdated } from './write-version.ts';
 
 const stale = [
+  ...(await listOutdated()).map(([path]) => path),
   ...listStale('src/web/generated', await build()),
   ...listStale(
     'contracts/postman/generated',

@@ -2,8 +2,8 @@ apiVersion: v2
 name: planbase
 description: Store, search and quote service for US health plans. Redis, RabbitMQ and Elasticsearch run outside the chart.
 type: application
-# Both are the version in package.json.
-version: 0.1.0
-appVersion: 0.1.0
+# `npm run generate` copies both from package.json.
+version: 1.0.0
+appVersion: 1.0.0
 # The first version in which a preStop hook can sleep without a shell.
 kubeVersion: '>=1.30.0-0'

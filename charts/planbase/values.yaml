@@ -1,7 +1,7 @@
 # See docs/kubernetes.md, and the files in examples/.
 image:
   repository: planbase
-  # Default: the chart's version. To pin a digest, write 0.1.0@sha256:….
+  # Default: the chart's version. To pin a digest, write VERSION@sha256:….
   tag: ''
   pullPolicy: IfNotPresent
   # Names of Secrets.

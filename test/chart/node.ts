@@ -12,7 +12,7 @@ export function startNode({ call }: ControlPlane, namespace: string, images: Rec
   const base = `/api/v1/namespaces/${namespace}`;
   /** By the pod's UID, in the order of their start. */
   const started = new Map();
-  /** Such as `start api planbase:0.1.0`, and `end …`. */
+  /** Such as `start api planbase:1.0.0`, and `end …`. */
   const events: string[] = [];
   const node = {
     folder: makeFolder(),
