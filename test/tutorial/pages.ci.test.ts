@@ -75,10 +75,10 @@ const readPlan = async (objectId: string) =>
   JSON.parse((await call(api, 'GET', `/v1/plans/${objectId}`)).text);
 const stored = await readPlan(annotated.objectId);
 
-test('the README shows the answers to its quotes', async () => {
-  const quotes = readExamples(readme).filter(({ commands }) => /\/v1\/quotes|dev quote/.test(commands));
-  expect(quotes).toHaveLength(2);
-  await expectShownOutput(quotes);
+test('the README writes, changes and finds a plan, and quotes a family, as shown', async () => {
+  const examples = readExamples(readme);
+  expect(examples).toHaveLength(2);
+  await expectShownOutput(examples);
 });
 
 test('the annotated plan is valid, and a part of an example plan', async () => {
