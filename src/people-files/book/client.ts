@@ -8,6 +8,27 @@ export type Household = Pick<
   'zipCode' | 'county' | 'income' | 'previousIncome' | 'householdSize' | 'people'
 >;
 
+/** A medical policy for the year to renew for. */
+export interface NewPolicy {
+  readonly isCanceled: boolean;
+  /** The plan's ID at its insurer or, if the file has none, its name. */
+  readonly planId: string;
+  readonly planName?: string | undefined;
+  readonly insurer?: string | undefined;
+  /** As yyyy-MM-dd. */
+  readonly start?: string | undefined;
+  /** Monthly, as the file states it. */
+  readonly netPremium?: number | undefined;
+  /** How many of the people on the current plan are not on the new one. */
+  readonly missingPeople?: number | undefined;
+}
+
+/** An employer's individual coverage HRA, which rules out the tax credit. */
+export interface Ichra {
+  /** Monthly, for everyone on the policy. */
+  readonly allowance?: number | undefined;
+}
+
 export interface Client {
   /** The first of their rows, as a spreadsheet counts. */
   readonly row: number;
@@ -27,6 +48,12 @@ export interface Client {
   readonly insurer?: string;
   /** The file's own premium and credit. */
   readonly stated?: readonly Stated[];
+  readonly newPolicy?: NewPolicy | undefined;
+  /** Whether the current plan was bought outside the Marketplace, and so gets no tax credit. */
+  readonly isOffExchange?: boolean | undefined;
+  readonly ichra?: Ichra | undefined;
+  /** Whether the people who can't get a tax credit in the new year can still get one now. The reason is never kept. */
+  readonly losesCredit?: boolean | undefined;
   /** The other policies of the tax household. Each is a client, too, and may have the same `id`. */
   readonly sharesWith?: readonly Pick<Client, 'row' | 'planId' | 'insurer'>[];
   /** What the broker must know about how the client was read. */

@@ -143,7 +143,7 @@ export const meanings = {
     for: ['ichra'],
     reads: 'first',
   },
-  allowance: { label: 'allowance', headers: '[monthly] [ichra/hra] allowance', for: ['ichra'] },
+  allowance: { label: 'allowance', headers: '[monthly] [ichra/hra] allowance', for: homes },
   plan: {
     label: 'current plan',
     headers: '[current/{n}] [hios] plan [hios] [id], [current/{n}] hios [id], [current/{n}] qhp id',
@@ -208,6 +208,29 @@ export const meanings = {
     for: book,
     reads: 'first',
   },
+  /** Its cells are replaced as the file is read, so that no immigration status is ever kept. */
+  creditEligibility: {
+    label: 'credit eligibility',
+    headers: `[is] [us] citizen/citizenship [status/type/yn], [citizenship] [or/and] immigration [status/type/category],
+      immigration/citizen citizenship/immigration [status], immigrant/legal/residency/visa status, visa type,
+      lawful presence [status], lawfully present, green card [holder], estatus migratorio,
+      [tax] aptc/ptc/subsidy/credit eligible/eligibility [yn], eligible for [tax] aptc/ptc/subsidy/credit`,
+    for: book,
+    reads: 'each',
+  },
+  exchange: {
+    label: 'on exchange',
+    headers: `[is] [on] [or] [off] exchange/marketplace [plan/policy/status/type/indicator/flag/yn],
+      exchange/marketplace on [or] off`,
+    for: book,
+    reads: 'each',
+  },
+  ichra: {
+    label: 'ICHRA',
+    headers: '[has/is] ichra [member/participant/plan/policy/offer/offered/status/indicator/flag/yn]',
+    for: book,
+    reads: 'each',
+  },
   /** Only tells which clients may be one household. */
   address: {
     label: 'street address',
@@ -256,6 +279,7 @@ export const relativeColumns: readonly Column[] = [
   'tobacco',
   'relationship',
   'coverage',
+  'creditEligibility',
   'name',
   'firstName',
   'lastName',

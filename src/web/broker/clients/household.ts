@@ -10,12 +10,20 @@ import { type Listed, readListed, type Saved, type SavedClient } from './list.ts
 function writeHousehold({ zipCode = '', county = '', people, ...household }: Household): Query {
   const shopper = writeShopper({
     people: people.map(
-      ({ age, relationship, usesTobacco = false, needsCoverage = true, hasOtherPlan = false }) => ({
+      ({
+        age,
+        relationship,
+        usesTobacco = false,
+        needsCoverage = true,
+        hasOtherPlan = false,
+        isCreditEligible = true,
+      }) => ({
         age,
         relationship,
         usesTobacco,
         needsNoCoverage: !needsCoverage,
         hasOtherPlan,
+        getsNoCredit: !isCreditEligible,
         care: defaultCare,
       }),
     ),

@@ -1,5 +1,6 @@
 /** A broker's clients, as the browser's storage and a downloaded copy have them. It has no quotes, which would go stale. */
 import { ExplainedError } from '../../../lib/explained-error.ts';
+import type { Ichra, NewPolicy } from '../../../people-files/book/client.ts';
 import type { Member } from '../../../people-files/book/contact.ts';
 import type { Client } from '../../../people-files/book/read-book.ts';
 import type { Stated } from '../../../people-files/book/stated.ts';
@@ -88,6 +89,8 @@ function fields<Value>(readers: { readonly [Name in keyof Value]-?: Read<Value[N
 
 const amount: Read<number> = (value) => (Number.isFinite(value) ? Number(value) : refuse());
 
+const flag: Read<boolean> = (value) => value === true;
+
 const kinds: Read<Stated['kinds']> = (value) => {
   const known = ['premium', 'credit', 'netPremium'] as const;
   const [first = refuse(), ...others] = each((kind) => known.find((name) => name === kind) ?? refuse())(
@@ -112,6 +115,20 @@ export const readListed = fields<Listed>({
   planId: text,
   insurer: optional(text),
   stated: optional(each(fields<Stated>({ column: text, kinds, amounts: each(amount) }))),
+  newPolicy: optional(
+    fields<NewPolicy>({
+      isCanceled: flag,
+      planId: text,
+      planName: optional(text),
+      insurer: optional(text),
+      start: optional(day),
+      netPremium: optional(amount),
+      missingPeople: optional(whole),
+    }),
+  ),
+  isOffExchange: optional(flag),
+  ichra: optional(fields<Ichra>({ allowance: optional(amount) })),
+  losesCredit: optional(flag),
   sharesWith: optional(each(fields<Sharing>({ row: whole, planId: text, insurer: optional(text) }))),
   remarks: optional(each(text)),
   planYear: whole,
@@ -134,7 +151,7 @@ const readCurrent = fields<ClientList>({
       language: optional(text),
       notes: optional(text),
       doneFor: optional(whole),
-      isMissing: optional((value) => value === true),
+      isMissing: optional(flag),
     }),
   ),
 });
