@@ -69,6 +69,28 @@ test('an off-exchange plan renews off-exchange, without a credit', () => {
   expect(codes(renewal)).toContain('off-exchange');
 });
 
+test('an off-exchange plan gets no credit if only its variants on the exchange are stored', () => {
+  const [before, now] = [2026, 2027].map((year) =>
+    makeMarket(
+      makeYear(year).filter(({ objectId }) => !objectId.includes('-00')),
+      year,
+    ),
+  );
+  const renewal = ask(toId(`${first}-00`), { income: 31_500 }, { before, now });
+  expect(renewal).toMatchObject({ credit: 0, netPremium: 610, previous: { variant: '00', netPremium: 500 } });
+});
+
+test.each([
+  ['05', undefined, true],
+  ['01', true, true],
+  ['01', undefined, false],
+])('variant %s and wasCreditEligible %p: had the credit that ends, %p', (variant, wasCreditEligible, had) => {
+  const people = [{ age: 40, isCreditEligible: false, wasCreditEligible }];
+  const renewal = ask(toId(`${first}-${variant}`), { income: 30_000, people });
+  expect([renewal.previous.credit > 0, renewal.credit]).toEqual([had, 0]);
+  expect(codes(renewal).includes('same-eligibility')).toBe(!had);
+});
+
 test('a child of 0 was not in the premium or the household', () => {
   const renewal = ask(current, { ages: [40, 0], income: 70_000, householdSize: 3 });
   expect(renewal).toMatchObject({

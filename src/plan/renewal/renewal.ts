@@ -3,7 +3,7 @@ import { groupBy } from '../../lib/group-by.ts';
 import { noteChange } from '../drugs/api-notes.ts';
 import { compareDrugs } from '../drugs/changes.ts';
 import { type DrugData, HouseholdDrugs, noDrugData } from '../drugs/household-drugs.ts';
-import { findHiosIssuerId, parseObjectId, withoutVariant } from '../id.ts';
+import { findHiosIssuerId, parseObjectId, splitVariant, toShownId, withoutVariant } from '../id.ts';
 import { fromCents } from '../money.ts';
 import { HouseholdCosts } from '../quote/household-costs.ts';
 import { findOffers, type LeftOut, type Offer } from '../quote/offers.ts';
@@ -180,11 +180,26 @@ const indexCards = oncePerMarket(({ cards }) => ({
 function findCurrentCard(currentPlan: string, before: Year): RateCard | undefined {
   const { request, market, place } = before;
   const { byObjectId, byIdOfAllVariants } = indexCards(market);
-  const cards = byObjectId.get(currentPlan) ?? byIdOfAllVariants.get(currentPlan) ?? [];
-  const chosen = offerOneOf(cards, before, request.exchange === 'off')?.plan;
+  const isOff = splitVariant(toShownId(currentPlan)).variant === '00';
+  const cards =
+    byObjectId.get(currentPlan) ??
+    (isOff
+      ? withOffExchange(byIdOfAllVariants.get(withoutVariant(currentPlan)))
+      : (byIdOfAllVariants.get(currentPlan) ?? []));
+  const chosen = offerOneOf(cards, before, isOff || request.exchange === 'off')?.plan;
   const card = cards.find(({ plan }) => plan === chosen) ?? cards[0];
   const isElsewhere = card && priceCard(card, place, toHousehold(request.people)) === 'sold-elsewhere';
   return isElsewhere ? undefined : card;
+}
+
+/**
+ * Many files list only a plan's variants on the exchange. Off it, the standard one has the same premium (45 CFR
+ * 156.255(b)), but gets no credit.
+ */
+function withOffExchange(cards: readonly RateCard[] = []): readonly RateCard[] {
+  const standard = cards.find(({ plan }) => (plan.kind.variant ?? '01') === '01');
+  if (standard === undefined || cards.some(({ plan }) => plan.kind.variant === '00')) return cards;
+  return [{ ...standard, plan: { ...standard.plan, kind: { ...standard.plan.kind, variant: '00' } } }];
 }
 
 function explainUnknownPlan(currentPlan: string, year: number): string {
@@ -234,7 +249,8 @@ function findNextPlan(
   }
   const cards = indexCards(market).byPlanId.get(planId);
   if (cards === undefined) return { status: 'not-stored' };
-  const found = offerOneOf(cards, now, current.kind.variant === '00' || request.exchange === 'off');
+  const isOff = current.kind.variant === '00';
+  const found = offerOneOf(isOff ? withOffExchange(cards) : cards, now, isOff || request.exchange === 'off');
   if (found === undefined) return { status: 'not-offered' };
   const { plan } = found;
   if ('reason' in found) {

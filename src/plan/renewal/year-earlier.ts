@@ -1,3 +1,5 @@
+import { splitVariant, toShownId } from '../id.ts';
+import { isCreditEligible, needsCoverage } from '../subsidy/applicants.ts';
 import { medicareAge } from '../subsidy/programs.ts';
 import type { QuotePerson, QuoteRequest } from '../types.ts';
 
@@ -9,7 +11,9 @@ import type { QuotePerson, QuoteRequest } from '../types.ts';
 export function toYearEarlier(request: QuoteRequest): QuoteRequest {
   const { benchmark, credit, currentPlan, previousIncome, monthlyIncome, jobOffer, ...kept } = request;
   const { planYear, effectiveDate, householdSize } = request;
-  const people = request.people.filter(({ age }) => age > 0).map(toYounger);
+  const people = request.people
+    .filter(({ age }) => age > 0)
+    .map((person) => withEarlierEligibility(toYounger(person), currentPlan));
   const newborns = request.people.length - people.length;
   return {
     ...kept,
@@ -26,6 +30,19 @@ export function toYearEarlier(request: QuoteRequest): QuoteRequest {
 function toYounger({ age, program, isPregnant, ...person }: QuotePerson): QuotePerson {
   const isNewToMedicare = program === 'medicare' && age === medicareAge;
   return { ...person, age: age - 1, ...(program !== undefined && !isNewToMedicare && { program }) };
+}
+
+/** Cost-sharing reductions by income are only for a policy on which everyone can get a credit (45 CFR 155.305(g)). */
+function withEarlierEligibility(
+  { wasCreditEligible, ...person }: QuotePerson,
+  currentPlan = '',
+): QuotePerson {
+  const { variant = '' } = splitVariant(toShownId(currentPlan));
+  const hadReductions = ['04', '05', '06'].includes(variant) && needsCoverage(person);
+  const was = wasCreditEligible ?? (hadReductions || isCreditEligible(person));
+  if (was === isCreditEligible(person)) return person;
+  // They were on the plan, so no public program covered them.
+  return { program: 'none', ...person, isCreditEligible: was };
 }
 
 const toDayYearEarlier = (day: string): string =>

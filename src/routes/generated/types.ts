@@ -1782,6 +1782,8 @@ export interface components {
             hasOtherPlan?: boolean;
             /** @description Defaults to true. False for someone who buys the plan but can't get a tax credit: after declining affordable coverage from an employer, after losing Medicaid under the work requirement, or because of an immigration status. That person is in the premium but not in the benchmark, a plan's credit is at most the others' premium, and nobody on the policy gets income-based cost-sharing reductions. */
             isCreditEligible?: boolean;
+            /** @description For a renewal: whether this person could get a tax credit in the year of `currentPlan`. Defaults to true if that plan is Silver 73, 87, or 94, and otherwise to `isCreditEligible`. */
+            wasCreditEligible?: boolean;
             /** @description The state's Medicaid limit for pregnancy then applies to this person, with a household that is one larger. The household size for the credit stays the same. With a `currentPlan`, she keeps her credit unless you set her `program`. */
             isPregnant?: boolean;
             usesTobacco?: boolean;

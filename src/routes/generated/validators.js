@@ -14510,7 +14510,7 @@ function validate1246(data, { instancePath = "", parentData, parentDataProperty,
 }
 var checkQuoteRequest = validate1257;
 var schema308 = { "type": "object", "additionalProperties": false, "required": ["people"], "properties": { "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "org": { "$ref": "#/$defs/Org" }, "income": { "type": "number", "minimum": 0, "maximum": 1e8 }, "monthlyIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "jobOffer": { "type": "object", "additionalProperties": false, "required": ["employee"], "properties": { "employee": { "type": "integer", "minimum": 0, "maximum": 19 }, "employeePremium": { "$ref": "#/$defs/MonthlyPrice" }, "familyPremium": { "$ref": "#/$defs/MonthlyPrice" } } }, "householdSize": { "type": "integer", "minimum": 1, "maximum": 50 }, "people": { "type": "array", "minItems": 1, "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/QuotePerson" } } }, "benchmark": { "$ref": "#/$defs/MonthlyPrice" }, "credit": { "$ref": "#/$defs/MonthlyPrice" }, "currentPlan": { "$ref": "#/$defs/ObjectId" }, "previousIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "hasCatastrophicExemption": { "type": "boolean" }, "coverage": { "type": "string", "enum": ["medical", "dental"] }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "sort": { "type": "string", "enum": ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit", "expectedYearlyCost"] }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 200 }, "include": { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["facets", "careYears", "previousPlans", "picks", "expectedCost", "byIncome"] } } } } };
-var schema314 = { "type": "object", "additionalProperties": false, "required": ["age"], "properties": { "age": { "type": "integer", "minimum": 0, "maximum": 120 }, "needsCoverage": { "type": "boolean" }, "hasOtherPlan": { "type": "boolean" }, "isCreditEligible": { "type": "boolean" }, "isPregnant": { "type": "boolean" }, "usesTobacco": { "type": "boolean" }, "isTribalMember": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] }, "program": { "$ref": "#/$defs/Program" }, "pastUse": { "type": "string", "enum": ["low", "medium", "high"] }, "careYear": { "$ref": "#/$defs/CareYearName" }, "care": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "$ref": "#/$defs/Care" } } }, "drugs": { "type": "array", "maxItems": 30, "if": { "minItems": 31 }, "else": { "items": { "$ref": "#/$defs/Prescription" } } } } };
+var schema314 = { "type": "object", "additionalProperties": false, "required": ["age"], "properties": { "age": { "type": "integer", "minimum": 0, "maximum": 120 }, "needsCoverage": { "type": "boolean" }, "hasOtherPlan": { "type": "boolean" }, "isCreditEligible": { "type": "boolean" }, "wasCreditEligible": { "type": "boolean" }, "isPregnant": { "type": "boolean" }, "usesTobacco": { "type": "boolean" }, "isTribalMember": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] }, "program": { "$ref": "#/$defs/Program" }, "pastUse": { "type": "string", "enum": ["low", "medium", "high"] }, "careYear": { "$ref": "#/$defs/CareYearName" }, "care": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "$ref": "#/$defs/Care" } } }, "drugs": { "type": "array", "maxItems": 30, "if": { "minItems": 31 }, "else": { "items": { "$ref": "#/$defs/Prescription" } } } } };
 var schema316 = { "type": "string", "enum": ["low", "medium", "high", "diabetes", "birth"] };
 function validate163(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -14582,7 +14582,7 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
     }
     for (const key0 of Object.keys(data)) {
       if (!func3.call(schema314.properties, key0)) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["age", "needsCoverage", "hasOtherPlan", "isCreditEligible", "isPregnant", "usesTobacco", "isTribalMember", "relationship", "program", "pastUse", "careYear", "care", "drugs"] }, message: "must NOT have additional properties" });
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["age", "needsCoverage", "hasOtherPlan", "isCreditEligible", "wasCreditEligible", "isPregnant", "usesTobacco", "isTribalMember", "relationship", "program", "pastUse", "careYear", "care", "drugs"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.age !== undefined && func3.call(data, "age")) {
@@ -14614,6 +14614,11 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/isCreditEligible", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
       }
     }
+    if (data.wasCreditEligible !== undefined && func3.call(data, "wasCreditEligible")) {
+      if (typeof data.wasCreditEligible !== "boolean") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/wasCreditEligible", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
+      }
+    }
     if (data.isPregnant !== undefined && func3.call(data, "isPregnant")) {
       if (typeof data.isPregnant !== "boolean") {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/isPregnant", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
@@ -14630,79 +14635,79 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.relationship !== undefined && func3.call(data, "relationship")) {
-      let data7 = data.relationship;
-      if (typeof data7 !== "string") {
+      let data8 = data.relationship;
+      if (typeof data8 !== "string") {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/relationship", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
-      if (!(data7 === "self" || data7 === "spouse" || data7 === "dependent")) {
+      if (!(data8 === "self" || data8 === "spouse" || data8 === "dependent")) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/relationship", keyword: "enum", params: { allowedValues: schema314.properties.relationship.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.program !== undefined && func3.call(data, "program")) {
-      let data8 = data.program;
-      if (typeof data8 !== "string") {
+      let data9 = data.program;
+      if (typeof data9 !== "string") {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/program", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
-      if (!(data8 === "none" || data8 === "medicaid" || data8 === "medicaid-or-chip" || data8 === "medicare" || data8 === "state-program")) {
+      if (!(data9 === "none" || data9 === "medicaid" || data9 === "medicaid-or-chip" || data9 === "medicare" || data9 === "state-program")) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/program", keyword: "enum", params: { allowedValues: schema315.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.pastUse !== undefined && func3.call(data, "pastUse")) {
-      let data9 = data.pastUse;
-      if (typeof data9 !== "string") {
+      let data10 = data.pastUse;
+      if (typeof data10 !== "string") {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/pastUse", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
-      if (!(data9 === "low" || data9 === "medium" || data9 === "high")) {
+      if (!(data10 === "low" || data10 === "medium" || data10 === "high")) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/pastUse", keyword: "enum", params: { allowedValues: schema314.properties.pastUse.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.careYear !== undefined && func3.call(data, "careYear")) {
-      let data10 = data.careYear;
-      if (typeof data10 !== "string") {
+      let data11 = data.careYear;
+      if (typeof data11 !== "string") {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/careYear", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
-      if (!(data10 === "low" || data10 === "medium" || data10 === "high" || data10 === "diabetes" || data10 === "birth")) {
+      if (!(data11 === "low" || data11 === "medium" || data11 === "high" || data11 === "diabetes" || data11 === "birth")) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/careYear", keyword: "enum", params: { allowedValues: schema316.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.care !== undefined && func3.call(data, "care")) {
-      let data11 = data.care;
-      const _errs28 = errors;
+      let data12 = data.care;
+      const _errs30 = errors;
       let valid3 = true;
-      const _errs29 = errors;
-      if (Array.isArray(data11)) {
-        if (data11.length < 101) {
+      const _errs31 = errors;
+      if (Array.isArray(data12)) {
+        if (data12.length < 101) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid0 = _errs29 === errors;
-      errors = _errs28;
+      var _valid0 = _errs31 === errors;
+      errors = _errs30;
       if (vErrors !== null) {
-        if (_errs28) {
-          vErrors.length = _errs28;
+        if (_errs30) {
+          vErrors.length = _errs30;
         } else {
           vErrors = null;
         }
       }
       if (!_valid0) {
-        const _errs30 = errors;
-        if (Array.isArray(data11)) {
-          const len0 = data11.length;
+        const _errs32 = errors;
+        if (Array.isArray(data12)) {
+          const len0 = data12.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate161(data11[i0], { instancePath: instancePath + "/care/" + i0, parentData: data11, parentDataProperty: i0, rootData, dynamicAnchors })) {
+            if (!validate161(data12[i0], { instancePath: instancePath + "/care/" + i0, parentData: data12, parentDataProperty: i0, rootData, dynamicAnchors })) {
               vErrors = vErrors === null ? validate161.errors : append(vErrors, validate161.errors);
               errors = vErrors.length;
             }
           }
         }
-        var _valid0 = _errs30 === errors;
+        var _valid0 = _errs32 === errors;
         valid3 = _valid0;
       }
       if (!valid3) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/care", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data11)) {
-        if (data11.length > 100) {
+      if (Array.isArray(data12)) {
+        if (data12.length > 100) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/care", keyword: "maxItems", params: { limit: 100 }, message: "must NOT have more than 100 items" });
         }
       } else {
@@ -14710,43 +14715,43 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.drugs !== undefined && func3.call(data, "drugs")) {
-      let data13 = data.drugs;
-      const _errs34 = errors;
+      let data14 = data.drugs;
+      const _errs36 = errors;
       let valid6 = true;
-      const _errs35 = errors;
-      if (Array.isArray(data13)) {
-        if (data13.length < 31) {
+      const _errs37 = errors;
+      if (Array.isArray(data14)) {
+        if (data14.length < 31) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid1 = _errs35 === errors;
-      errors = _errs34;
+      var _valid1 = _errs37 === errors;
+      errors = _errs36;
       if (vErrors !== null) {
-        if (_errs34) {
-          vErrors.length = _errs34;
+        if (_errs36) {
+          vErrors.length = _errs36;
         } else {
           vErrors = null;
         }
       }
       if (!_valid1) {
-        const _errs36 = errors;
-        if (Array.isArray(data13)) {
-          const len1 = data13.length;
+        const _errs38 = errors;
+        if (Array.isArray(data14)) {
+          const len1 = data14.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate163(data13[i1], { instancePath: instancePath + "/drugs/" + i1, parentData: data13, parentDataProperty: i1, rootData, dynamicAnchors })) {
+            if (!validate163(data14[i1], { instancePath: instancePath + "/drugs/" + i1, parentData: data14, parentDataProperty: i1, rootData, dynamicAnchors })) {
               vErrors = vErrors === null ? validate163.errors : append(vErrors, validate163.errors);
               errors = vErrors.length;
             }
           }
         }
-        var _valid1 = _errs36 === errors;
+        var _valid1 = _errs38 === errors;
         valid6 = _valid1;
       }
       if (!valid6) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data13)) {
-        if (data13.length > 30) {
+      if (Array.isArray(data14)) {
+        if (data14.length > 30) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs", keyword: "maxItems", params: { limit: 30 }, message: "must NOT have more than 30 items" });
         }
       } else {
