@@ -3,6 +3,7 @@ import { saysNothing } from '../../sheets/cells.ts';
 import { squash } from '../../sheets/header.ts';
 import type { CensusRow } from '../census/census-row.ts';
 import { splitDates } from '../census/dates.ts';
+import { splitName } from '../census/names.ts';
 import { isStandIn, maskSecrets, mayBeSecret } from '../census/secrets.ts';
 
 export interface Member {
@@ -57,10 +58,8 @@ export function readContact(rows: readonly [CensusRow, ...CensusRow[]]) {
  */
 export function readMembers(row: CensusRow, prefix: string, count: number, head: CensusRow): Member[] {
   const { cells, table } = row;
-  const full = cells.text(`${prefix}name`);
-  const [given = ''] = (full.split(',')[1] ?? full).trim().split(/\s+/);
   const isOwn = count === 1 && (row === head || prefix !== '' || row.name !== head.name);
-  const name = isOwn ? cells.text(`${prefix}firstName`) || given : '';
+  const name = isOwn ? cells.text(`${prefix}firstName`) || splitName(cells.text(`${prefix}name`)).first : '';
   const dates = splitDates(cells.text(`${prefix}birth`));
   return Array.from({ length: count }, (_, at) => {
     const [birthDate, other] = new Set(table.readDays(dates[at] ?? '', table.day));

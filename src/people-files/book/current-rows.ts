@@ -4,8 +4,10 @@ import { independentAge } from '../../plan/rating/household.ts';
 import type { CensusRow } from '../census/census-row.ts';
 import { toPlain } from '../census/corrections.ts';
 import { findDeparture } from '../census/eligibility.ts';
+import { splitName } from '../census/names.ts';
 import type { LeftOut } from '../census/review.ts';
 import { readCoverage } from '../census/values.ts';
+import { splitNamesakes } from './differences.ts';
 import { findOtherBenefit, findPlanText, readTerm, type Term } from './policy-cells.ts';
 
 export interface CurrentRows {
@@ -34,7 +36,7 @@ export function findCurrentRows(sheets: CurrentRows['sheets'], currentYear: numb
   const leaders = new Set(entries.map(({ leader }) => leader));
   const named = entries.filter(({ row, label, birth }) => label && birth && !row.hasDependentBeside);
   for (const namesakes of groupBy(named, ({ label }) => label).values()) {
-    const people = [...groupBy(namesakes, identify).values()];
+    const people = [...groupBy(namesakes, identify).values()].flatMap(splitNamesakes);
     for (const [at, own] of people.entries()) {
       noteNewYear(own, currentYear);
       const rest = dropReplaced(own.filter((each) => findReason(each) === undefined));
@@ -72,7 +74,7 @@ function toEntries(rows: readonly CensusRow[], currentYear: number): Entry[] {
     const entry: Entry = {
       row,
       term,
-      label: toWords(row.name) || (row.key && `#${row.key}`),
+      label: splitName(row.name).words.join(' ') || (row.key && `#${row.key}`),
       birth: row.table.readDays(row.cells.text('birth'), row.table.day)[0] ?? toPlain(row.birth),
       leader: follows ? (byKey.get(row.key) ?? above) : undefined,
       reason,
@@ -83,13 +85,6 @@ function toEntries(rows: readonly CensusRow[], currentYear: number): Entry[] {
     if (row.key !== '') byKey.set(row.key, entry);
     return entry;
   });
-}
-
-/** `ALDER, Ada M.` is `Ada Alder`. */
-function toWords(name: string): string {
-  const words = name.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
-  const long = words.filter((word) => !/^\p{L}$/u.test(word));
-  return (long.length > 1 ? long : words).sort().join(' ');
 }
 
 /** An age tells less than a date of birth, so it needs the same home and relationship. */

@@ -3,9 +3,11 @@ import { adultAge, independentAge } from '../../plan/rating/household.ts';
 import type { CensusRow } from '../census/census-row.ts';
 import { toPlain } from '../census/corrections.ts';
 import { type Family, findFamilies } from '../census/families.ts';
+import { splitName } from '../census/names.ts';
+import { areNamesakes, haveDifferences } from './differences.ts';
 import { findPlanText } from './policy-cells.ts';
 
-/** What a household has only one of. */
+/** These have one value for a whole household. */
 const sharedColumns = ['zipCode', 'county', 'plan', 'income', 'yearlyPay', 'monthlyPay', 'pay'];
 
 const textIn = (row: CensusRow, column: string): string =>
@@ -20,7 +22,7 @@ const differ = (one: CensusRow, other: CensusRow, columns = sharedColumns): bool
     return !texts.includes('') && texts[0] !== texts[1];
   });
 
-/** Each is the subscriber of a plan. What they have in common makes them one tax household later. */
+/** Whether two members of a household each hold a policy. `joinHouseholds` gives them one tax credit later. */
 const areOnTwoPlans = (one: CensusRow, other: CensusRow): boolean =>
   one.birth !== other.birth &&
   differ(one, other, ['plan']) &&
@@ -33,13 +35,10 @@ const listsSeveral = (row: CensusRow): boolean =>
 
 const toLine = ({ source }: CensusRow): string => JSON.stringify(source.cells);
 
-export const toLastName = ({ name }: CensusRow): string | undefined =>
-  toPlain(name).split(',')[0]?.split(' ').at(-1);
-
 /** With relationships, a list is read like a census. Without them, rows belong together by their ID or name. */
 export function findHouseholds(sheets: readonly (readonly CensusRow[])[], notes: string[]): Family[] {
   if (sheets.some(([row]) => row?.table.named.has('relationship')))
-    return findFamilies(sheets, notes, areOnTwoPlans);
+    return findFamilies(sheets, notes, (...heads) => areOnTwoPlans(...heads) || areNamesakes(...heads));
   return sheets.flatMap((rows) => groupRows(rows, notes));
 }
 
@@ -60,12 +59,7 @@ function groupRows(rows: readonly CensusRow[], notes: string[]): Family[] {
       above = known;
       continue;
     }
-    if (known !== undefined && key !== '' && row.birth === known.row.birth && !differ(row, known.row))
-      for (const each of [row, known.row]) refuseRepeat(each);
-    else if (known !== undefined && key !== '')
-      notes.push(
-        `Rows ${known.row.place.row} and ${row.place.row} name the same client, but are quoted as two policies.`,
-      );
+    if (known !== undefined && key !== '') checkSameName(row, known.row, notes);
     else if (above !== undefined && hasRowPerPerson && !areLinked) checkNeighbors(row, above.row);
     above = { row, dependents: [] };
     households.push(above);
@@ -74,12 +68,23 @@ function groupRows(rows: readonly CensusRow[], notes: string[]): Family[] {
   return households;
 }
 
+function checkSameName(row: CensusRow, earlier: CensusRow, notes: string[]): void {
+  if (row.birth === earlier.birth && !differ(row, earlier) && !areNamesakes(row, earlier))
+    for (const each of [row, earlier]) refuseRepeat(each);
+  else
+    notes.push(
+      `Rows ${earlier.place.row} and ${row.place.row} name the same client, but are quoted as two policies.`,
+    );
+}
+
 /** Two clients may have the same name, or none. */
 function isOtherClient(row: CensusRow, head: CensusRow): boolean {
   if (!isComplete(row) || !isComplete(head)) return false;
   if (listsSeveral(row) || listsSeveral(head)) return true;
   if (row.key !== '') return false;
-  return row.name === '' ? differ(row, head) : differ(row, head, ['zipCode', 'county']);
+  if (row.name === '') return differ(row, head);
+  // A child who is listed under the client's name may have a phone, too.
+  return differ(row, head, ['zipCode', 'county']) || (isAdult(row) && areNamesakes(row, head));
 }
 
 /** Bounds the comparisons for each row. A larger household is refused anyway. */
@@ -91,20 +96,21 @@ function checkTwins(row: CensusRow, { row: head, dependents }: Family): void {
   const isFirst =
     row.birth === head.birth && !row.cells.isBlank('birth') && (toLine(row) === toLine(head) || isAdult(row));
   const isListed = dependents.slice(0, maxCompared).some((each) => toLine(each.row) === toLine(row));
-  // Children may be twins, and a couple may be of one age, but hardly born on one day.
+  // Children may be twins, but two adults with the same date of birth are probably one person.
   if (isFirst || (isListed && row.name !== head.name && row.name !== '')) refuseRepeat(row);
 }
 
 const refuseRepeat = (row: CensusRow) =>
   row.refuse(row.cells.has('birth') ? 'birth' : 'age', 'lists a person who is also in another row');
 
-/** People with names of their own may be one household, which only a column can tell. */
+/** Refuses adjacent rows with different names that may be one household, because no column says whether they are. */
 function checkNeighbors(row: CensusRow, above: CensusRow): void {
   const isYoung = row
     .readMembers(undefined)
     .some(({ age }) => age < (hasFacts(row) ? adultAge : independentAge));
+  const sharesLastName = row.name !== '' && splitName(row.name).last === splitName(above.name).last;
   const areAlike =
-    (isYoung || (row.name !== '' && toLastName(row) === toLastName(above))) &&
+    (isYoung || (sharesLastName && !haveDifferences(row, above))) &&
     sharedColumns.every((column) => ['', textIn(above, column)].includes(textIn(row, column)));
   if (row.table.named.has('familyId') || row.birth === '' || (hasFacts(row) && !areAlike)) return;
   const column = ['name', 'lastName', 'firstName', 'id'].find((each) => row.cells.has(each)) ?? 'plan';

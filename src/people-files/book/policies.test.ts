@@ -137,7 +137,7 @@ describe('a household on two plans', () => {
   test('is remarked on if only the numbers of two distant rows suggest it', async () => {
     const others = ['Di Oak,6/1/1960,77004,30000,@A,1', 'Bea Elm,6/1/1988,77004,50000,@B,2'];
     const { clients } = await read([`${start},Household Size`, `${al},@A,2`, ...others]);
-    expect(clients.map(({ remarks }) => remarks)).toEqual([[has('Row 4 has the same')], [], [has('Row 2')]]);
+    expect(clients.map(({ remarks }) => remarks)).toEqual([[has('Row 4 may be in')], [], [has('Row 2')]]);
   });
 
   test('is not two couples of one name', async () => {

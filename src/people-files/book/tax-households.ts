@@ -4,17 +4,17 @@ import { splitVariant } from '../../plan/id.ts';
 import { independentAge } from '../../plan/rating/household.ts';
 import type { QuotePerson } from '../../plan/types.ts';
 import type { CensusRow } from '../census/census-row.ts';
-import { toPlain } from '../census/corrections.ts';
+import { splitName } from '../census/names.ts';
 import type { Client, Household } from './client.ts';
 import type { Member } from './contact.ts';
-import { toLastName } from './households.ts';
+import { haveDifferences, listPhones, toStreet } from './differences.ts';
 
 export interface Listed {
   readonly person: QuotePerson;
   readonly member: Member;
 }
 
-/** A client, as far as their own rows tell. */
+/** A client as read from their own rows, before households are joined. */
 export interface Policy {
   readonly client: Omit<Client, 'household' | 'members' | 'problems'>;
   readonly rows: readonly [CensusRow, ...CensusRow[]];
@@ -44,12 +44,14 @@ function listUncovered(policies: readonly Policy[]): Listed[] {
   return found;
 }
 
-function fitSize(policies: Policies): boolean {
-  const covered = policies.flatMap(({ people }) => people.filter(isCovered));
-  return covered.length + listUncovered(policies).length <= (policies[0].home.householdSize ?? 0);
-}
+const countPeople = (policies: Policies): number =>
+  policies.flatMap(({ people }) => people.filter(isCovered)).length + listUncovered(policies).length;
 
-/** Without a household size to go by: at most two adults and their children, on different plans. */
+const fitSize = (policies: Policies): boolean =>
+  countPeople(policies) <= (policies[0].home.householdSize ?? 0);
+const fillSize = (policies: Policies): boolean => countPeople(policies) === policies[0].home.householdSize;
+
+/** Whether at most two adults and their children are on different plans. */
 function mayBeFamily(policies: Policies): boolean {
   const adults = policies.flatMap(({ people }) =>
     people.filter((each) => isCovered(each) && each.person.age >= independentAge),
@@ -62,32 +64,41 @@ function areNeighbors(policies: Policies): boolean {
   return Math.max(...rows) - Math.min(...rows) < rows.length;
 }
 
-/** `12 Elm St Apt 4` is `12 Elm Street #4`. */
-function toStreet({ rows: [{ cells }] }: Policy): string {
-  const text = toPlain(cells.text('address'));
-  return [...(text.match(/\d+\w?/g) ?? []), /\p{L}{2,}/u.exec(text)?.[0] ?? ''].join(' ').trim();
+const haveNoDifferences = (policies: Policies): boolean =>
+  policies.every((one) => policies.every((other) => !haveDifferences(one.rows[0], other.rows[0])));
+
+const toLastName = ({ rows: [row] }: Policy): string => splitName(row.name).last;
+const toAddress = ({ rows: [row] }: Policy): string => toStreet(row);
+const toPhone = ({ rows: [row] }: Policy): string => listPhones(row)[0] ?? '';
+
+/** Returns the phone numbers that clients with different last names have, such as the agency's own. */
+function findSharedPhones(policies: readonly Policy[]): Set<string> {
+  const byPhone = [...groupBy(policies, toPhone)];
+  return new Set(byPhone.flatMap(([phone, all]) => (new Set(all.map(toLastName)).size > 1 ? phone : [])));
 }
 
-/** Such an ID has the last word. Each policy has a subscriber ID or a client ID of its own. */
+/** A family ID decides alone. A subscriber ID or a client ID does not, because each policy may have its own. */
 const hasFamilyId = ({ rows: [row] }: Policy): boolean =>
   row.key !== '' && /family|household/i.test(row.table.named.get('familyId')?.wording ?? '');
 
-interface Sign {
-  /** What policies with one home, income and household size must also share; empty if this one cannot tell. */
-  readonly read: (policy: Policy) => string;
+/** Evidence that policies with the same place, income, and household size are one household. */
+interface Clue {
+  /** Returns what the policies must also share; empty if the clue does not apply to this one. */
+  readonly read: (policy: Policy, sharedPhones: ReadonlySet<string>) => string;
   /** Whether the incomes may differ, or be missing. */
   readonly ignoresIncome?: true;
-  /** `likely` ones are joined, `possible` ones are not quoted, and `conceivable` ones only get a remark. */
-  readonly judge: (policies: Policies) => 'likely' | 'possible' | 'conceivable' | false;
+  readonly decide: (policies: Policies) => 'join' | 'refuse' | 'remark' | false;
 }
 
-const unlessIdentified = (read: Sign['read']) => (policy: Policy) =>
-  hasFamilyId(policy) ? '' : read(policy);
+const unlessFamilyId =
+  (read: Clue['read']): Clue['read'] =>
+  (policy, sharedPhones) =>
+    hasFamilyId(policy) ? '' : read(policy, sharedPhones);
 
 /** From the strongest to the weakest. */
-const signs: readonly Sign[] = [
+const clues: readonly Clue[] = [
   // The same ID.
-  { read: ({ rows: [row] }) => row.key, judge: () => 'likely' },
+  { read: ({ rows: [row] }) => row.key, decide: () => 'join' },
   // Each row lists the whole household, and says who is on its policy.
   {
     read: ({ people }) =>
@@ -97,58 +108,65 @@ const signs: readonly Sign[] = [
             .map(({ member }) => member.birthDate)
             .sort()
             .join(),
-    judge: (policies) =>
-      listUncovered(policies).length < policies[0].people.filter((each) => !isCovered(each)).length &&
-      'likely',
+    decide: (policies) =>
+      listUncovered(policies).length < policies[0].people.filter((each) => !isCovered(each)).length && 'join',
   },
-  // The same street address or, without one, the same phone.
+  // The same street address or, without one, a phone number that only one last name has.
   {
-    read: unlessIdentified((policy) => toStreet(policy) || policy.client.phone.replaceAll(/\D/g, '')),
-    judge: (policies) => (fitSize(policies) ? 'likely' : mayBeFamily(policies) && 'possible'),
+    read: unlessFamilyId(
+      (policy, sharedPhones) =>
+        toAddress(policy) ||
+        (toLastName(policy) && !sharedPhones.has(toPhone(policy)) ? toPhone(policy) : ''),
+    ),
+    decide: (policies) => (fitSize(policies) ? 'join' : mayBeFamily(policies) && 'refuse'),
   },
-  // Each row may have that person's own income, or only the first may have the household's.
+  // The same street address. Each row may have that person's own income, or only the first may have the household's.
   {
-    read: unlessIdentified(toStreet),
+    read: unlessFamilyId(toAddress),
     ignoresIncome: true,
-    judge: (policies) => fitSize(policies) && 'possible',
+    decide: (policies) => fitSize(policies) && (haveNoDifferences(policies) ? 'refuse' : 'remark'),
   },
   // The same last name.
   {
-    read: unlessIdentified(
-      (policy) => policy.client.name && `${toLastName(policy.rows[0])} ${toStreet(policy)}`,
-    ),
-    judge: (policies) =>
-      (fitSize(policies) ||
-        (policies[0].home.householdSize === undefined && mayBeFamily(policies) && areNeighbors(policies))) &&
-      'possible',
+    read: unlessFamilyId((policy) => toLastName(policy) && `${toLastName(policy)} ${toAddress(policy)}`),
+    decide: (policies) => {
+      const fits = policies[0].home.householdSize === undefined ? mayBeFamily(policies) : fitSize(policies);
+      if (fits && haveNoDifferences(policies) && (fillSize(policies) || areNeighbors(policies)))
+        return 'refuse';
+      return fitSize(policies) && 'remark';
+    },
   },
-  // Nothing more, but the people add up to the household's size. Rows far apart may do so by chance.
+  // Nothing else, but the people fit into one household of that size.
   {
-    read: unlessIdentified((policy) => `at ${toStreet(policy)}`),
-    judge: (policies) => fitSize(policies) && (areNeighbors(policies) ? 'possible' : 'conceivable'),
+    read: unlessFamilyId((policy) => `at ${toAddress(policy)}`),
+    decide: (policies) =>
+      fitSize(policies) &&
+      haveNoDifferences(policies) &&
+      (fillSize(policies) && areNeighbors(policies) ? 'refuse' : 'remark'),
   },
 ];
 
-/** Joins the households that the file lists apart, and refuses those that it leaves in doubt. */
+/** Joins the policies of one household. Where the file leaves that in doubt, they are refused or get a remark. */
 export function joinHouseholds(listed: readonly Policies[]): Policies[] {
   refuseTwiceCovered(listed.flat());
-  return signs.reduce<Policies[]>(
-    (households, { read, judge, ignoresIncome }) => {
+  const sharedPhones = findSharedPhones(listed.flat());
+  return clues.reduce<Policies[]>(
+    (households, { read, decide, ignoresIncome }) => {
       const groups = groupBy(households, (household) => {
         const { zipCode, county, householdSize, ...home } = household[0].home;
         const income = ignoresIncome ? 0 : home.income;
-        const sign = income === undefined ? '' : read(household[0]);
-        return sign === '' ? household : JSON.stringify([zipCode, county, income, householdSize, sign]);
+        const shared = income === undefined ? '' : read(household[0], sharedPhones);
+        return shared === '' ? household : JSON.stringify([zipCode, county, income, householdSize, shared]);
       });
       return [...groups.values()].flatMap((group) => {
         const [first, ...others] = group.flat();
         if (first === undefined || group.length < 2 || others.length >= maxPolicies) return group;
         const policies: Policies = [first, ...others];
-        const verdict = judge(policies);
-        if (verdict === 'possible')
+        const decision = decide(policies);
+        if (decision === 'refuse')
           refuseAll(policies, 'may be in one household with', 'add a column "Family ID"');
-        if (verdict === 'conceivable') return group.map((each) => remarkOnOthers(each, policies));
-        return verdict === 'likely' ? [policies] : group;
+        if (decision === 'remark') return group.map((each) => remarkOnOthers(each, policies));
+        return decision === 'join' ? [policies] : group;
       });
     },
     [...listed],
@@ -157,11 +175,9 @@ export function joinHouseholds(listed: readonly Policies[]): Policies[] {
 
 function remarkOnOthers([first, ...more]: Policies, all: Policies): Policies {
   const other = all.find((each) => each !== first && !more.includes(each))?.client.row;
-  const remark = `Row ${other} has the same place, income, and household size. If they are one household, they share one tax credit: add a column "Family ID".`;
-  return [
-    { ...first, client: { ...first.client, remarks: [...(first.client.remarks ?? []), remark] } },
-    ...more,
-  ];
+  const remark = `Row ${other} may be in the same household. If so, they share one tax credit: add a column "Family ID".`;
+  const remarks = [...new Set([...(first.client.remarks ?? []), remark])];
+  return [{ ...first, client: { ...first.client, remarks } }, ...more];
 }
 
 function refuseAll(policies: readonly Policy[], problem: string, advice: string): void {

@@ -1,5 +1,6 @@
 /** Puts the dependents of a census with their employees. */
 import type { CensusRow } from './census-row.ts';
+import { splitName } from './names.ts';
 import type { Relationship } from './values.ts';
 
 export interface Dependent {
@@ -13,10 +14,10 @@ export interface Family {
   readonly dependents: Dependent[];
 }
 
-/** A dependent with what stands before it in its sheet. */
+/** A dependent and its position in the sheet. */
 interface Placed extends Dependent {
   readonly previous: CensusRow | undefined;
-  /** The position of the last employee among all. */
+  /** The index of the family that is listed above. */
   readonly above: number | undefined;
 }
 
@@ -31,7 +32,7 @@ type MayShareKey = (one: CensusRow, other: CensusRow) => boolean;
 /**
  * A dependent belongs to the employee with the same key, or else to the one above.
  *
- * @param mayShareKey whether two heads of families can have one key
+ * @param mayShareKey whether two heads of families may have the same key, or the same name and date of birth
  */
 export function findFamilies(
   sheets: readonly (readonly CensusRow[])[],
@@ -129,6 +130,6 @@ function continuesId({ row: { key }, previous }: Placed, above: Family | undefin
 }
 
 function sharesName(one: CensusRow, other: CensusRow): boolean {
-  const toWords = ({ name }: CensusRow): string[] => name.toLowerCase().match(/\p{L}{3,}/gu) ?? [];
+  const toWords = ({ name }: CensusRow) => splitName(name).words.filter(({ length }) => length > 2);
   return toWords(one).some((word) => toWords(other).includes(word));
 }
