@@ -14,6 +14,7 @@ import { type Fetched, fetchFiles } from '../fetch/fetch-files.ts';
 import { isQuotable, readFetched } from '../fetch/import-fetched.ts';
 import { downloadOptions, toDownloadFolder } from '../fetch/options.ts';
 import { addressOptions, type FileSet, listDrugSources, listFileSets } from '../fetch/sources.ts';
+import { readingOptions } from '../import/reading.ts';
 import { runImport, waitOption } from '../import/run-import.ts';
 import { readStates } from '../import/states.ts';
 import { userPath } from '../user-path.ts';
@@ -55,6 +56,7 @@ export const fetchPlans = defineCommand(
       'confirm-values': {
         text: 'Also store values that were flagged as implausible, and trust short drug lists.',
       },
+      'list-outliers': readingOptions['list-outliers'],
       wait: waitOption,
       ...addressOptions,
       ...apiOptions,
@@ -109,6 +111,7 @@ export const fetchPlans = defineCommand(
         drugs: values.drugs,
         addressOptions: listAddressOptions(values),
         confirmValues: values['confirm-values'],
+        listOutliers: values['list-outliers'],
         publishing: { dryRun, json: values.json, removeMissing: values['remove-missing'] },
         addDrugs: (target) => addDrugs(fetched, target),
       });
@@ -151,6 +154,7 @@ export const fetchPlans = defineCommand(
       overwrite: values.overwrite,
       removeMissing: values['remove-missing'],
       confirmValues: values['confirm-values'],
+      listOutliers: values['list-outliers'],
     };
     let code = 0;
     for (const files of fetched) {

@@ -4,6 +4,7 @@ import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { downloadOptions, toDownloadFolder } from '../fetch/options.ts';
 import { addressOptions, listDrugSources } from '../fetch/sources.ts';
+import { readingOptions } from '../import/reading.ts';
 import { comparisonOptions, toPublishOptions } from '../publish/options.ts';
 import { runPageOnly } from '../publish/run-publish.ts';
 import { openSite } from '../publish/site.ts';
@@ -27,6 +28,7 @@ export const update = defineCommand(
       'page-only': { text: 'Only rewrite the page and its --site configuration.' },
       site: { value: 'FILE', text: "The page's name, logo, color and contact, which later runs keep." },
       'confirm-values': { text: 'For this run, also publish values that were flagged as implausible.' },
+      'list-outliers': readingOptions['list-outliers'],
       ...downloadOptions,
       ...addressOptions,
     },

@@ -30,12 +30,20 @@ export async function publishFetched(
   fetched: readonly Fetched[],
   options: FetchedOptions,
 ): Promise<number> {
-  const { year, remembered, drugs, addressOptions, signal, confirmValues = false } = options;
+  const {
+    year,
+    remembered,
+    drugs,
+    addressOptions,
+    signal,
+    confirmValues = false,
+    listOutliers = false,
+  } = options;
   const edition = new Edition(options.org);
   const states: Record<string, StateRequest> = {};
   let code = 0;
   for (const files of fetched) {
-    const reading = { signal, confirmValues, states: files.states, markets: [] };
+    const reading = { signal, confirmValues, listOutliers, states: files.states, markets: [] };
     code = Math.max(code, await readFetched(files, year, () => addFiles(edition, files.paths, reading)));
     for (const state of files.plans.keys()) {
       const ratingAreas = files.ratingAreas === undefined ? [] : await copyAreas(files.ratingAreas, state);

@@ -39,7 +39,7 @@ export async function importTables(
   const bar = new ProgressBar();
   if (options.search !== undefined && out === undefined && !options.dryRun)
     bar.at({ done: 0, total: undefined, text: 'Reading the files …' });
-  const report = new Report(`${paths[0]}.unreadable.ndjson`, bar, !options.dryRun, options.importCommand);
+  const report = new Report(`${paths[0]}.unreadable.ndjson`, bar, !options.dryRun, options);
   const read = () => report.watch(readSteps(files, reading));
   const checks = new PlanChecks(paths[0]);
   let code = 0;

@@ -10,6 +10,7 @@ export interface Reading {
   /** The only plan year for which drug lists are read. */
   readonly year?: number | undefined;
   readonly confirmValues?: boolean;
+  readonly listOutliers?: boolean;
   readonly strict?: boolean;
   readonly planInEveryRow?: boolean;
   readonly extract?: boolean;

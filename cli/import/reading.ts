@@ -20,6 +20,7 @@ export const readingOptions = {
   'confirm-values': {
     text: 'Accept values that were flagged as implausible, such as a rate of 0 or a short drug list.',
   },
+  'list-outliers': { text: 'Name the plans whose filed actuarial value is far from the modeled one.' },
   strict: { text: 'Change nothing if a table has an unreadable cell.' },
   'plan-in-every-row': { text: 'Reject a table that has rows without a plan ID.' },
 } as const satisfies Options;
@@ -33,6 +34,7 @@ export function toReading(values: Values<typeof readingOptions>): Omit<Reading, 
     year: values.year === undefined ? undefined : Number(values.year),
     states: readStates(values.state),
     confirmValues: values['confirm-values'],
+    listOutliers: values['list-outliers'],
     strict: values.strict,
     planInEveryRow: values['plan-in-every-row'],
     extract: values.extract,

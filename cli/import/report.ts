@@ -1,6 +1,7 @@
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
 import type { Decision, Note } from '../../src/plan-files/decision.ts';
 import type { Step } from '../../src/plan-files/steps.ts';
+import type { ImportOptions } from './options.ts';
 import { placeReport } from './report-path.ts';
 import { UnreadableCells } from './unreadable-cells.ts';
 
@@ -19,12 +20,14 @@ function adviseOnRefusal(importCommand: string | undefined): string {
 export const describeNote = ({ text, remedy }: Note): string =>
   remedy === undefined ? text : `${text}. ${remedies[remedy]}`;
 
+type ReportOptions = Pick<ImportOptions, 'importCommand' | 'listOutliers'>;
+
 /** Tells the user what an import of tables finds. */
 export class Report {
   readonly #cells: UnreadableCells;
   readonly #bar: ProgressBar;
   readonly #printsPlanNotes: boolean;
-  readonly #importCommand: string | undefined;
+  readonly #options: ReportOptions;
   /** With --strict, the files are read twice. */
   readonly #said = new Set<string>();
   #hasGaps = false;
@@ -32,13 +35,12 @@ export class Report {
   /**
    * @param path of the list of unreadable cells
    * @param printsPlanNotes false if they are printed with each plan's changes
-   * @param importCommand see `ImportOptions`
    */
-  constructor(path: string, bar: ProgressBar, printsPlanNotes: boolean, importCommand?: string) {
+  constructor(path: string, bar: ProgressBar, printsPlanNotes: boolean, options: ReportOptions) {
     this.#cells = new UnreadableCells(placeReport(path));
     this.#bar = bar;
     this.#printsPlanNotes = printsPlanNotes;
-    this.#importCommand = importCommand;
+    this.#options = options;
   }
 
   get hasCells(): boolean {
@@ -54,10 +56,12 @@ export class Report {
   async *watch(steps: AsyncIterable<Step>): AsyncGenerator<Step> {
     for await (const step of steps) {
       if (step.kind === 'cell') this.#cells.add(step.cell);
-      else if (step.kind === 'note' || step.kind === 'gap') this.#say(step.text);
+      else if (step.kind === 'note') this.#addNote(step.text, step.outliers);
+      else if (step.kind === 'gap') this.#say(step.text);
       else if (step.kind === 'difference') this.#say(step.text, step.details);
       else if (step.kind === 'decision') this.#addDecision(step.decision);
-      else if (step.kind === 'refusal') this.#say(`${step.text} ${adviseOnRefusal(this.#importCommand)}`);
+      else if (step.kind === 'refusal')
+        this.#say(`${step.text} ${adviseOnRefusal(this.#options.importCommand)}`);
       if (step.kind === 'gap' || step.kind === 'refusal' || step.kind === 'difference') this.#hasGaps = true;
       yield step;
     }
@@ -65,6 +69,11 @@ export class Report {
 
   end(): void {
     for (const text of this.#cells.describe()) this.#bar.say(text);
+  }
+
+  #addNote(text: string, outliers: readonly string[] = []): void {
+    if (this.#options.listOutliers || outliers.length === 0) this.#say(text, outliers);
+    else this.#say(`${text} For their names, add --list-outliers.`);
   }
 
   #addDecision({ label, cells, notes }: Decision): void {

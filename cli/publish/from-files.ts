@@ -116,7 +116,7 @@ async function readTables(
     markets: options.markets,
     onTotal,
   };
-  const report = new Report(`${path}.unreadable.ndjson`, bar, true);
+  const report = new Report(`${path}.unreadable.ndjson`, bar, true, options);
   const read = () => report.watch(readSteps(files, reading));
   bar.at({ done: 0, total, text: 'Reading the files …' });
   try {

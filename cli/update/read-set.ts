@@ -34,7 +34,7 @@ export interface Run {
   readonly request: Request;
   /** For the downloads, which go to a subfolder for each year. */
   readonly folder: string;
-  /** Of `addressOptions` and `--allow-origin`. */
+  /** The command's options, such as `addressOptions` and `--allow-origin`. */
   readonly values: Readonly<Record<string, unknown>>;
   readonly confirmValues: boolean;
   readonly findings: Findings;
@@ -112,7 +112,8 @@ async function readPlans(job: Job, run: Run): Promise<Part | undefined> {
 
   const edition = new Edition(org);
   const files = [...paths, ...(set.isFederal ? [] : await writeAreas(job, run))];
-  const reading = { signal, confirmValues, states: new Set(plans.keys()), markets: [] };
+  const listOutliers = run.values['list-outliers'] === true;
+  const reading = { signal, confirmValues, listOutliers, states: new Set(plans.keys()), markets: [] };
   const code = await readFetched({ plans, ratingAreasRemedy }, year, () => addFiles(edition, files, reading));
   const markets = edition.listMarkets().filter(({ planYear }) => planYear === year);
   const states = [...plans.keys()].filter((name) =>

@@ -53,8 +53,8 @@ export type Finding =
   | { readonly kind: 'cell'; readonly cell: UnreadableCell }
   /** Something that is missing from the result, such as the rates of a plan. The import fails. */
   | { readonly kind: 'gap'; readonly text: string }
-  /** Something that people should know. The import succeeds. */
-  | { readonly kind: 'note'; readonly text: string };
+  /** Something that people should know. The import succeeds. It prints the `outliers` only on request. */
+  | { readonly kind: 'note'; readonly text: string; readonly outliers?: readonly string[] };
 
 /** Says that the files are from CMS. It comes first, and its contents are complete before the first plan. */
 export interface Origin {

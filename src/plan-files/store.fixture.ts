@@ -64,7 +64,7 @@ export class MemoryStore {
       const { text, declaration, decision } = step;
       if (text !== undefined && !/^Premiums:|only a few ages/.test(text)) result.said.push(text);
       if (step.cell !== undefined) result.said.push(describe(step.cell));
-      result.said.push(...(step.details ?? []));
+      result.said.push(...(step.details ?? step.outliers ?? []));
       if (declaration !== undefined) {
         const name = `${declaration.market.state} ${declaration.market.planYear}`;
         this.markets[name] = { ...this.markets[name], ...declaration.body };

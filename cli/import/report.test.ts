@@ -1,0 +1,20 @@
+import { expect, test } from 'bun:test';
+import { join } from 'node:path';
+import { makeFolder } from '../../test/support/at-end.ts';
+import { toReading } from './reading.ts';
+import { Report } from './report.ts';
+
+async function print(outliers, values) {
+  const said = [];
+  const bar = { say: (line) => said.push(line) };
+  const report = new Report(join(makeFolder(), 'unreadable.ndjson'), bar, true, toReading(values));
+  await Array.fromAsync(report.watch([{ kind: 'note', text: 'A note.', outliers }]));
+  expect(report.hasFaults).toBe(false);
+  return said;
+}
+
+test("a note's outliers are listed only with --list-outliers", async () => {
+  expect(await print([], {})).toEqual(['A note.']);
+  expect(await print(['a', 'b'], {})).toEqual(['A note. For their names, add --list-outliers.']);
+  expect(await print(['a', 'b'], { 'list-outliers': true })).toEqual(['A note.', '  a', '  b']);
+});
