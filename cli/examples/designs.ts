@@ -1,5 +1,6 @@
 /** The cost sharing of the example market's plans. All amounts are made up. */
 
+import { findDesignLaw } from '../../src/plan/checks/design-law.ts';
 import type { BenefitDraft } from '../../src/plan/document/make.ts';
 import type { Variant } from '../../src/plan/id.ts';
 
@@ -64,6 +65,13 @@ export const designs = {
     copay: 10,
   },
 } satisfies Record<string, Design>;
+
+/** A catastrophic plan's deductible and out-of-pocket maximum must equal the year's federal limit. */
+export function toDesignOfYear(design: Design, year: number): Design {
+  const limit = findDesignLaw(year)?.maximums.standard;
+  if (design.metalLevel !== 'Catastrophic' || limit === undefined) return design;
+  return { ...design, deductible: limit, outOfPocketLimit: limit };
+}
 
 /** Returns the variants that an individual plan must have (45 CFR 156.420). */
 export function listVariants(design: Design): [Variant, Design][] {

@@ -12,6 +12,7 @@ import {
   listVariants,
   toBenefits,
   toDentalBenefits,
+  toDesignOfYear,
   toEarlierDesign,
 } from './designs.ts';
 
@@ -117,7 +118,7 @@ function draftIndividual(insurer: Insurer, year: number): Draft[] {
       prices: byAge(rate * factor),
       tobaccoPrices: byAge(rate * factor, 1.15),
     }));
-    return listVariants(designs[name]).map(([variant, design]) => {
+    return listVariants(toDesignOfYear(designs[name], year)).map(([variant, design]) => {
       const plan = { id: toId(insurer, 1, index, variant), name, design, premiums };
       if (year !== exampleYears[0]) return draftMedical(insurer, year, plan);
       const former = plan.id.startsWith(replaced.to) && {

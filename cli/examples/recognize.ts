@@ -10,7 +10,7 @@ export function isUnchanged(stored: Plan, example: Plan): boolean {
   // b7f022f6 had none of these.
   const { premiums, birthCost, diabetesCost, ...oldest } = example;
   // The plans of examples/plans.csv are marked after they are written, and before c89f9deb they never were.
-  const forms = [example, oldest].flatMap((form): Plan[] => [
+  const forms = [example, oldest, ...listWithOldLimit(example)].flatMap((form): Plan[] => [
     form,
     { ...form, attributes: { ...form.attributes, ...fictional } },
   ]);
@@ -20,6 +20,19 @@ export function isUnchanged(stored: Plan, example: Plan): boolean {
       areSameRates(form.premiums, stored.premiums) &&
       isDeepStrictEqual({ ...form, premiums: [] }, { ...stored, premiums: [] }),
   );
+}
+
+/** Through 64e42169, the catastrophic plan had the limit of 2026 in every year. */
+function listWithOldLimit(example: Plan): Plan[] {
+  if (example.metalLevel !== 'Catastrophic') return [];
+  const [own, family] = [10_600, 21_200];
+  const limits = {
+    deductible: own,
+    outOfPocketLimit: own,
+    familyDeductible: family,
+    familyOutOfPocketLimit: family,
+  };
+  return [{ ...example, planCostShares: { ...example.planCostShares, ...limits } }];
 }
 
 /** Whether a stored example would count as a real plan, although its insurer or its rates are still made up. */
