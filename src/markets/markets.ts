@@ -96,11 +96,15 @@ export class Markets implements Follower {
     });
   }
 
-  /** Returns a reader whose answers include every write so far, and so all that the index shows. Throws like `open`. */
-  async openLatest(org: string | undefined, asker: Asker): Promise<MarketReader> {
+  /** Returns a reader whose answers include every write so far, and so all that the index shows. Otherwise like `open`. */
+  async openLatest(
+    org: string | undefined,
+    asker: Asker,
+    acquireSlot?: (isLoad: boolean) => Disposable,
+  ): Promise<MarketReader> {
     const tenant = this.#useTenant(org);
     const { declarations } = await this.#check(tenant);
-    return new MarketReader({ holding: tenant.holding, declarations, asker });
+    return new MarketReader({ holding: tenant.holding, declarations, asker, acquireSlot });
   }
 
   /** Makes the next answer include a declaration that this process has written. */

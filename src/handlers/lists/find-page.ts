@@ -86,11 +86,10 @@ async function narrow(
 }
 
 /** Returns a reader of the latest plans, for whose loads an anonymous caller is charged. */
-async function openMarkets(markets: Context['markets'], org: string | undefined, client: Client) {
-  const latest = await markets.openLatest(org, client);
+function openMarkets(markets: Context['markets'], org: string | undefined, client: Client) {
   const { surcharge } = client.principal;
-  if (surcharge === undefined || org === undefined) return latest;
-  return markets.open(org, undefined, client, () => {
+  if (surcharge === undefined || org === undefined) return markets.openLatest(org, client);
+  return markets.openLatest(org, client, () => {
     surcharge(loadSurcharge);
     // The list already has a slot.
     return new DisposableStack();
