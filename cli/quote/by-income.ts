@@ -1,17 +1,12 @@
 /** `quote --by-income`: every income limit of a household, as a table. */
+
 import { toPrintable } from '../../src/lib/printable.ts';
 import { toDollars, toMoney } from '../../src/plan/care/cost-sharing.ts';
 import { variantLabels } from '../../src/plan/id.ts';
 import { toMetal } from '../../src/plan/kind.ts';
-import type { IncomeRange, PlanByIncome, Program, Quote } from '../../src/plan/types.ts';
+import { programNames } from '../../src/plan/subsidy/program-names.ts';
+import type { IncomeRange, PlanByIncome, Quote } from '../../src/plan/types.ts';
 import { width } from './table.ts';
-
-const programNames: Readonly<Record<Exclude<Program, 'none'>, string>> = {
-  medicaid: 'Medicaid',
-  'medicaid-or-chip': 'Medicaid or CHIP',
-  medicare: 'Medicare',
-  'state-program': 'state program',
-};
 
 const shortLabels: Readonly<Record<string, string | undefined>> = {
   ...variantLabels,

@@ -1,4 +1,5 @@
 /** The first thing that a household should do, and the months that a quote is for, in words for a terminal. */
+
 import { toLongDay, toMonthAndDay } from '../../src/lib/days.ts';
 import { toMoney } from '../../src/plan/care/cost-sharing.ts';
 import { nameMonths } from '../../src/plan/care/months.ts';
@@ -7,6 +8,7 @@ import { findOwnExchange } from '../../src/plan/enrollment/exchanges.ts';
 import { fromCents, toCents } from '../../src/plan/money.ts';
 import { type AffordableOffer, looksMonthly, type Situation } from '../../src/plan/quote/situation.ts';
 import { isSubsidized } from '../../src/plan/subsidy/applicants.ts';
+import { programNames } from '../../src/plan/subsidy/program-names.ts';
 import type { Quote, QuoteRequest } from '../../src/plan/types.ts';
 
 type Case<Kind> = Extract<Situation, { kind: Kind }>;
@@ -44,18 +46,13 @@ export function describeSituation(
 const askAboutIncome = ({ income = 0 }: QuoteRequest): string =>
   `Is ${toMoney(income)} your income for a whole year? If it is for one month, quote again with an income of ${toMoney(fromCents(12 * toCents(income)))}. What follows assumes a whole year.`;
 
-const programNames = {
-  medicaid: ['Medicaid'],
-  'medicaid-or-chip': ['Medicaid', 'CHIP'],
-  medicare: ['Medicare'],
-  'state-program': ["your state's low-cost health program"],
-} as const;
-
 function describePrograms(
   { programs, isOpenAllYear }: Case<'program'>,
   { state, planYear }: Quote,
 ): string[] {
-  const names = joinWith('disjunction', [...new Set(programs.flatMap((each) => programNames[each]))]);
+  const names = joinWith('disjunction', [
+    ...new Set(programs.flatMap((each) => programNames[each].split(' or '))),
+  ]);
   const hasMedicaid = programs.some((each) => each.startsWith('medicaid'));
   const url = findOwnExchange(state, planYear)?.url ?? 'https://www.healthcare.gov/';
   const facts = [

@@ -55,6 +55,9 @@ export const variantLabels = {
 
 export type Variant = keyof typeof variantLabels;
 
+// `Object.keys` forgets the type of the keys.
+export const allVariants = Object.keys(variantLabels).sort() as readonly Variant[];
+
 const isVariant = (text: string | undefined): text is Variant =>
   text !== undefined && Object.hasOwn(variantLabels, text);
 
@@ -68,6 +71,19 @@ export function splitVariant(hiosPlanId: string): {
     ? { standardId: hiosPlanId.slice(0, -3), variant }
     : { standardId: hiosPlanId, variant: undefined };
 }
+
+/** Returns the `objectId`s that these variants of a plan would have. */
+export function listVariantIds(objectId: string, variants = allVariants): string[] {
+  const parts = parseObjectId(objectId);
+  const { standardId } = splitVariant(parts?.id ?? objectId);
+  return variants
+    .map((variant) => `${standardId}-${variant}`)
+    .map((id) => (parts === undefined ? id : toObjectId(parts.org, id, parts.planYear)));
+}
+
+/** Returns the variant in which an imported plan's `objectId` ends, if any. */
+export const findVariantInId = (objectId: string): Variant | undefined =>
+  splitVariant(parseObjectId(objectId)?.id ?? '').variant;
 
 /** Returns the `objectId` of an imported plan without the variant, which all its variants share. */
 export function withoutVariant(objectId: string): string {

@@ -1,14 +1,11 @@
 /** Which documents are checked together. */
-import { parseObjectId, splitVariant, toObjectId, toShownId, type Variant, variantLabels } from '../id.ts';
+import { allVariants, listVariantIds, splitVariant, toShownId, type Variant } from '../id.ts';
 import { findKind } from '../kind.ts';
 import type { Plan } from '../types.ts';
 
 /** Returns what only the variants of one plan have in common. */
 export const toPlanKey = (plan: Plan): string =>
   JSON.stringify([plan._org, findKind(plan).standardId, plan.planYear]);
-
-// `Object.keys` forgets the type of the keys.
-const allVariants = Object.keys(variantLabels).sort() as readonly Variant[];
 
 /** Returns the variants that a plan of this kind can have; none if it states no variant. */
 export function listUsualVariants(plan: Plan): readonly Variant[] {
@@ -20,11 +17,10 @@ export function listUsualVariants(plan: Plan): readonly Variant[] {
 
 /** Returns the `objectId`s that a plan's other variants would have; none unless its own ends in its variant. */
 export function listSiblingIds(plan: Plan, variants = allVariants): string[] {
-  const { standardId, variant: own } = splitVariant(toShownId(plan.objectId));
+  const own = splitVariant(toShownId(plan.objectId)).variant;
   if (own === undefined || own !== findKind(plan).variant) return [];
-  const parts = parseObjectId(plan.objectId);
-  return variants
-    .filter((variant) => variant !== own)
-    .map((variant) => `${standardId}-${variant}`)
-    .map((id) => (parts === undefined ? id : toObjectId(parts.org, id, parts.planYear)));
+  return listVariantIds(
+    plan.objectId,
+    variants.filter((variant) => variant !== own),
+  );
 }

@@ -1,6 +1,6 @@
 import { useId, useState } from 'preact/hooks';
+import { findVariantInId } from '../../../plan/id.ts';
 import type { Column } from './columns.ts';
-import { findVariantOf } from './columns.ts';
 import { type Editor, toCell } from './editor.ts';
 import { type Cell, findTypo, isIn, putBack, typeInto } from './edits.ts';
 import { type Field, showValue } from './field.ts';
@@ -48,7 +48,7 @@ export function CellInput(props: {
   );
   const was = edit?.from === undefined ? undefined : field.show(edit.from);
   const earlier = editor.lastYear.find(({ objectId }) =>
-    column.objectIds.some((id) => findVariantOf(id) === findVariantOf(objectId)),
+    column.objectIds.some((id) => findVariantInId(id) === findVariantInId(objectId)),
   );
   const notes = [was && `Was ${was}.`, ...findings.map(({ text }) => text)];
   const press = (event: KeyboardEvent & { readonly currentTarget: HTMLInputElement }) => {

@@ -1,6 +1,6 @@
 /** Which documents are one plan, and which of them are edited together. */
 import { groupBy } from '../../../lib/group-by.ts';
-import { parseObjectId, splitVariant, toObjectId, variantLabels } from '../../../plan/id.ts';
+import { findVariantInId, variantLabels } from '../../../plan/id.ts';
 import { findKind } from '../../../plan/kind.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { listCostFields } from './cost-fields.ts';
@@ -16,31 +16,17 @@ export interface Column {
 
 const list = new Intl.ListFormat('en-US');
 
-export function findVariantOf(objectId: string) {
-  return splitVariant(parseObjectId(objectId)?.id ?? '').variant;
-}
-
-/** Returns the IDs that the variants of a plan would have. */
-export function listVariantIds(objectId: string): string[] {
-  const parts = parseObjectId(objectId);
-  if (parts === undefined) return [];
-  const { standardId } = splitVariant(parts.id);
-  return Object.keys(variantLabels).map((variant) =>
-    toObjectId(parts.org, `${standardId}-${variant}`, parts.planYear),
-  );
-}
-
 /** An ID such as `GOLD-02` names no variant, unless the plan says so. */
 export const isVariant = (plan: Plan): boolean =>
-  findKind(plan).variant !== undefined && findKind(plan).variant === findVariantOf(plan.objectId);
+  findKind(plan).variant !== undefined && findKind(plan).variant === findVariantInId(plan.objectId);
 
 /** Such as `00, 01, and 03`. */
 export const listVariants = (objectIds: readonly string[]): string =>
-  list.format(objectIds.flatMap((objectId) => findVariantOf(objectId) ?? []));
+  list.format(objectIds.flatMap((objectId) => findVariantInId(objectId) ?? []));
 
 /** Such as `Silver 94 (06)`, or `The plan` if it has no variants. */
 export function nameVariant(objectId: string): string {
-  const variant = findVariantOf(objectId);
+  const variant = findVariantInId(objectId);
   return variant === undefined ? 'The plan' : `${variantLabels[variant].replace(/ \(.*/, '')} (${variant})`;
 }
 

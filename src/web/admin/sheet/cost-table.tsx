@@ -1,11 +1,12 @@
 import { useMemo, useState } from 'preact/hooks';
 import { count } from '../../../lib/count.ts';
 import { estimateActuarialValue } from '../../../plan/checks/actuarial-value.ts';
+import { findVariantInId } from '../../../plan/id.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { Breakable } from '../../ui/parts.tsx';
 import { AddService } from './add-service.tsx';
 import { CellInput } from './cell.tsx';
-import { type Column, findVariantOf, isVariant, listVariants } from './columns.ts';
+import { type Column, isVariant, listVariants } from './columns.ts';
 import type { CostField } from './cost-fields.ts';
 import type { Editor } from './editor.ts';
 import { putBack, removeService } from './edits.ts';
@@ -113,7 +114,7 @@ function Row({ editor, field }: { readonly editor: Editor; readonly field: CostF
 
 function ActuarialValue({ editor, column }: { readonly editor: Editor; readonly column: Column }) {
   // The on-exchange variant has the narrower range.
-  const objectId = column.objectIds.find((id) => findVariantOf(id) === '01') ?? column.plan.objectId;
+  const objectId = column.objectIds.find((id) => findVariantInId(id) === '01') ?? column.plan.objectId;
   const find = (plans: readonly Plan[]) => plans.find((plan) => plan.objectId === objectId) ?? column.plan;
   const [before, after] = [find(editor.plans), find(editor.edited)];
   const { filed, change, range, isHighlighted } = useMemo(

@@ -6,7 +6,7 @@ import { isVariant } from './columns.ts';
 import { readDollars } from './cost-fields.ts';
 import { Form, TextField } from './form.tsx';
 import { copyPlan, findPlanName, makeEmptyPlan } from './new-plan.ts';
-import { findOrg, openStore } from './store.ts';
+import { findOwnOrg, openStore } from './store.ts';
 import { useWrites, WriteReport } from './use-writes.tsx';
 import { toCreateSteps } from './writes.ts';
 
@@ -29,7 +29,7 @@ export function CreateForm({ originals }: { readonly originals: readonly Plan[] 
       const deductible = readDollars(text('deductible'));
       if (deductible === undefined) throw new Error('Enter a deductible, such as $1,500.');
       const values = { planName: text('planName'), planType: text('planType'), deductible, today };
-      plans.push(makeEmptyPlan(await findOrg(), { ...name, ...values }));
+      plans.push(makeEmptyPlan(await findOwnOrg(), { ...name, ...values }));
     }
     const store = openStore(known && `Copied from ${[known.id, known.planYear].filter(Boolean).join(', ')}`);
     const stored = await Promise.all(plans.map(({ objectId }) => store.read(objectId)));

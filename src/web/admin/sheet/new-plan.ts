@@ -1,8 +1,8 @@
 /** Makes the documents of a new plan: an empty one, or copies of all variants of another. */
 import { makePlan, present } from '../../../plan/document/make.ts';
-import { parseObjectId, splitVariant, toObjectId } from '../../../plan/id.ts';
+import { findVariantInId, parseObjectId, splitVariant, toObjectId } from '../../../plan/id.ts';
 import type { Plan } from '../../../plan/types.ts';
-import { findVariantOf, isVariant } from './columns.ts';
+import { isVariant } from './columns.ts';
 
 /** With a year, the `objectId` is that of an import. Without one, it is `id`. */
 export interface PlanName {
@@ -60,7 +60,7 @@ function moveDay(day: string | undefined, years: number): string | undefined {
 export function copyPlan(plan: Plan, name: PlanName, today: string): Plan {
   const { planYear } = name;
   const id = isVariant(plan)
-    ? `${splitVariant(name.id).standardId}-${findVariantOf(plan.objectId)}`
+    ? `${splitVariant(name.id).standardId}-${findVariantInId(plan.objectId)}`
     : name.id;
   const objectId = toId(plan._org, { id, planYear });
   const rename = <Part extends { readonly objectId: string }>(part: Part, ending: string): Part => ({

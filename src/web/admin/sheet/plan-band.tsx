@@ -1,13 +1,12 @@
 import { useState } from 'preact/hooks';
 import { count } from '../../../lib/count.ts';
-import { toShownId } from '../../../plan/id.ts';
+import { findVariantInId, toShownId } from '../../../plan/id.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { toReason } from '../../api.ts';
 import { Band } from '../../ui/band.tsx';
 import { Link, useTitle } from '../../ui/parts.tsx';
 import { openSheet } from '../../ui/sheet.tsx';
 import { askWorker, saveFile } from '../../ui/worker/ask.ts';
-import { findVariantOf } from './columns.ts';
 import { findPlanName } from './new-plan.ts';
 
 export const BackToPlans = () => (
@@ -25,7 +24,7 @@ export function PlanBand(props: {
   readonly isPending: boolean;
 }) {
   const { objectId, plans, onDelete, isPending } = props;
-  const plan = plans.find((each) => findVariantOf(each.objectId) === '01') ?? plans[0];
+  const plan = plans.find((each) => findVariantInId(each.objectId) === '01') ?? plans[0];
   const title = plan?.planName ?? toShownId(objectId);
   const [failure, setFailure] = useState('');
   useTitle([title, plan?.planYear].filter(Boolean).join(', '));

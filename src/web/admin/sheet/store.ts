@@ -1,11 +1,13 @@
 /** The sheet's requests. */
-import { toPriorYearId } from '../../../plan/id.ts';
+
+import { findVariantInId, listVariantIds, parseObjectId, toPriorYearId } from '../../../plan/id.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { client, listPlans, take } from '../../api.ts';
 import { readClaims } from '../../claims.ts';
 import { readToken } from '../../session.ts';
+import { findOrg } from '../../ui/find-org.ts';
 import { benchmarkAge, describeMoves, findBenchmarkMoves } from './benchmark.ts';
-import { findVariantOf, isVariant, listVariantIds } from './columns.ts';
+import { isVariant } from './columns.ts';
 import { describeVariants } from './describe.ts';
 import { groupSaves, type Save, type VariantHistory } from './saves.ts';
 import type { Store, Stored } from './writes.ts';
@@ -62,6 +64,7 @@ export function openStore(reason = ''): Store {
 export async function readVariants(objectId: string): Promise<Plan[]> {
   const opened = (await read(objectId))?.plan;
   if (opened !== undefined && !isVariant(opened)) return [opened];
+  if (parseObjectId(objectId) === undefined) return [];
   const all = await Promise.all(
     listVariantIds(objectId).map(async (id) => (id === objectId ? opened : (await read(id))?.plan)),
   );
@@ -79,7 +82,7 @@ export async function readSaves(
   plans: readonly Plan[],
   changeToken: number,
 ): Promise<Save[]> {
-  const hasVariants = plans.length === 0 ? findVariantOf(objectId) !== undefined : plans.some(isVariant);
+  const hasVariants = plans.length === 0 ? findVariantInId(objectId) !== undefined : plans.some(isVariant);
   const histories = (hasVariants ? listVariantIds(objectId) : [objectId]).map(
     async (id): Promise<VariantHistory> => {
       const header = changeToken > 0 ? { 'Change-Token': `${changeToken}` } : {};
@@ -127,10 +130,5 @@ export async function readMarket(before: Plan): Promise<(after: Plan) => string>
   return (after) => describeMoves(findBenchmarkMoves(before, after, positions, declaration ?? {}));
 }
 
-/** Not every token names the organization. */
-export async function findOrg(): Promise<string> {
-  const org = readClaims(readToken() ?? '').org ?? (await listPlans({ limit: 1 })).items[0]?._org;
-  if (org === undefined)
-    throw new Error('Your account is not linked to an organization, so the plan would have no owner.');
-  return org;
-}
+export const findOwnOrg = (): Promise<string> =>
+  findOrg(readClaims(readToken() ?? ''), () => listPlans({ limit: 1 }));

@@ -14,7 +14,7 @@ import { NextStep } from '../enroll/next-step.tsx';
 import { CopyLink } from '../finder/copy-link.tsx';
 import { AddIncome } from '../finder/income.tsx';
 import { OfferNotes } from '../finder/notes.tsx';
-import { findOffer, findRenewal, listVariantIds, readKind } from '../finder/quotes.ts';
+import { findOffer, findRenewal, listExchangeIds, readKind } from '../finder/quotes.ts';
 import { BackLink } from '../plan/back-link.tsx';
 import { OutsideBox } from '../plan/prices.tsx';
 import { Warnings } from '../plan/warnings.tsx';
@@ -121,7 +121,7 @@ async function loadPlan(
   const storedId = offer?.item.objectId ?? id;
   const earlierId = toPriorYearId(storedId);
   const wanted = [storedId, earlierId ?? []].flat();
-  const objectId = offer === undefined ? wanted : wanted.flatMap(listVariantIds);
+  const objectId = offer === undefined ? wanted : wanted.flatMap(listExchangeIds);
   const { items } = await listPlans({ objectId, include: ['plan'] }, signal);
   const find = (id: string | undefined) => items.find((each) => each.objectId === id)?.plan;
   const plan = find(storedId);

@@ -1,5 +1,6 @@
 /** The people who probably get a public program instead of a plan. */
 import { useState } from 'preact/hooks';
+import { programNames } from '../../../plan/subsidy/program-names.ts';
 import { pediatricAgeLimit } from '../../../plan/subsidy/programs.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Shopper, ShopperPerson } from '../../address/shopper.ts';
@@ -10,7 +11,6 @@ import { OutLink } from '../../ui/parts.tsx';
 import { findApplication } from '../enroll/exchanges.ts';
 import { changeShopper } from './change-shopper.ts';
 import { findNoPlans } from './notes.tsx';
-import { programNames } from './situation.ts';
 
 const load = () => import('./extras.ts');
 

@@ -1,25 +1,20 @@
 /** Words the situations in which choosing a plan is not the first thing to do. */
+
 import { findToday } from '../../../lib/days.ts';
 import { toMoney } from '../../../plan/care/cost-sharing.ts';
 import { type CoverageStart, hasGapAhead } from '../../../plan/enrollment/coverage-start.ts';
 import type { Day } from '../../../plan/enrollment/periods.ts';
 import { type AffordableOffer, findSituation, type Situation } from '../../../plan/quote/situation.ts';
-import type { Program, Quote } from '../../../plan/types.ts';
+import { programNames } from '../../../plan/subsidy/program-names.ts';
+import type { Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { readShopper, type Shopper } from '../../address/shopper.ts';
-import { type Text, t, toList } from '../../messages/language.ts';
+import { t, toList } from '../../messages/language.ts';
 import type { Headline } from '../../ui/band.tsx';
 import { toDayName } from '../../ui/deadline.ts';
 import { concludeIncome } from '../income/conclusion.ts';
 import { toRequest } from './quotes.ts';
 import { readStart } from './start-date.ts';
-
-export const programNames = {
-  medicaid: 'Medicaid',
-  'medicaid-or-chip': 'Medicaid or CHIP',
-  medicare: 'Medicare',
-  'state-program': 'a state health program',
-} as const satisfies Record<Exclude<Program, 'none'>, Text>;
 
 export const readSituation = (query: Query, quote: Quote): Situation =>
   findSituation(toRequest(query), quote, readStart(query, quote.state));

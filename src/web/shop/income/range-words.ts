@@ -1,32 +1,27 @@
 /** Names what a household gets in a range of income. */
+
 import { toDollars, toMoney } from '../../../plan/care/cost-sharing.ts';
 import { toMetal } from '../../../plan/kind.ts';
-import type { IncomeRange, PlanByIncome, Program } from '../../../plan/types.ts';
-import { listAges, type Text, t } from '../../messages/language.ts';
+import { programLabels } from '../../../plan/subsidy/program-names.ts';
+import type { IncomeRange, PlanByIncome } from '../../../plan/types.ts';
+import { listAges, t } from '../../messages/language.ts';
 import { toVariantLabel } from '../../messages/levels.ts';
 import { toRoughly } from './conclusion.ts';
-
-const programNames = {
-  medicaid: 'Medicaid',
-  'medicaid-or-chip': 'Medicaid or CHIP',
-  medicare: 'Medicare',
-  'state-program': 'State program',
-} as const satisfies Record<Exclude<Program, 'none'>, Text>;
 
 export const isSilver = ({ metalLevel = '' }: PlanByIncome): boolean => toMetal(metalLevel) === 'silver';
 
 export const isReduced = ({ silverVariant }: IncomeRange): boolean => silverVariant >= '04';
 
 /** Returns "Medicaid or CHIP (ages 8, 5)". */
-export const nameMembers = (program: keyof typeof programNames, ages: readonly number[]): string =>
-  `${t(programNames[program])} (${listAges(ages).toLowerCase()})`;
+export const nameMembers = (program: keyof typeof programLabels, ages: readonly number[]): string =>
+  `${t(programLabels[program])} (${listAges(ages).toLowerCase()})`;
 
 /** In two or three words. */
 export function nameRange(range: IncomeRange): string {
   const { status, programs, silverVariant, hasCredit } = range;
   if (status === 'other-program') {
     const byIncome = programs.filter((each) => each !== 'none').find((each) => each !== 'medicare');
-    return t(programNames[byIncome ?? 'medicare']);
+    return t(programLabels[byIncome ?? 'medicare']);
   }
   if (range.isCoverageGap) return t('Coverage gap');
   if (isReduced(range)) return toVariantLabel(silverVariant) ?? '';
@@ -58,7 +53,7 @@ export function describeRange(range: IncomeRange, plan: PlanByIncome, ages: read
     range.status !== 'other-program' && range.silverVariant === '03' && toVariantLabel('03'),
     ...programs.map((program) =>
       ages.length === 1
-        ? t(programNames[program])
+        ? t(programLabels[program])
         : nameMembers(
             program,
             ages.filter((_, at) => range.programs[at] === program),

@@ -2,6 +2,7 @@
  * Converts files beside the page, which stays usable meanwhile. The bundle of this file is loaded only when somebody
  * needs it.
  */
+
 import { toReason } from '../../../lib/error-reason.ts';
 import { ExplainedError } from '../../../lib/explained-error.ts';
 import { type Book, readBook } from '../../../people-files/book/read-book.ts';
@@ -21,6 +22,7 @@ import type { UnreadableCell } from '../../../sheets/row.ts';
 import type { Sheet } from '../../../sheets/sheet.ts';
 import { describe } from '../../../sheets/unreadable.ts';
 import { writeWorkbook } from '../../../sheets/write-workbook.ts';
+import { findOrg } from '../find-org.ts';
 import { FilesApi, SignedOutError, SinglePlans, toRevision } from './api.ts';
 import { compareMarkets } from './markets.ts';
 import { type MarketWrites, type Saved, Saving, Writes } from './writes.ts';
@@ -120,7 +122,9 @@ async function check(api: FilesApi, input: Parameters<Tasks['check']>[0]): Promi
   if (files === undefined)
     throw new ExplainedError('This is not a table. Choose a workbook, a CSV file, or CMS Public Use Files.');
   const { overwrites, removesMissing } = input;
-  const org = api.claims.org ?? (await findOrg(api));
+  const org = await findOrg(api.claims, () =>
+    api.get<components['schemas']['PlanPage']>('/v1/plans?limit=1'),
+  );
   const steps = readSteps(files, {
     org,
     scope: input.isExtract ? 'extract' : 'listed',
@@ -173,15 +177,6 @@ function toChecked({ kind, objectId, plan, former, notes }: Decision): CheckedPl
   const changes =
     kind === 'changed' && former !== undefined && plan !== undefined ? describeChanges(former, plan) : [];
   return { kind, objectId, name: (plan ?? former)?.planName ?? objectId, changes, notes };
-}
-
-/** Returns the organization whose plans the caller sees, if the token does not name it. */
-async function findOrg(api: FilesApi): Promise<string> {
-  const page = await api.get<components['schemas']['PlanPage']>('/v1/plans?limit=1');
-  const [plan] = page?.items ?? [];
-  if (plan === undefined)
-    throw new ExplainedError('Your account is not linked to an organization, so these plans have no owner.');
-  return plan._org;
 }
 
 async function download(api: FilesApi, { query }: Parameters<Tasks['download']>[0]): Promise<Downloaded> {
