@@ -60,7 +60,7 @@ export function renew(
     const isCreditKnown = credit === undefined ? request.credit === undefined : credit.amount !== undefined;
     return { request: asked, market, place, assistance, isCreditKnown };
   };
-  const before = toYear(toYearEarlier(request), markets.before);
+  const before = toYear(toYearEarlier({ ...request, currentPlan }), markets.before);
   const now = toYear(request, markets.now);
 
   const current = findCurrentCard(currentPlan, before);
