@@ -1,13 +1,17 @@
-"""Schemathesis hooks: make generated plans consistent, and adapt regular expressions."""
+"""Schemathesis hooks: make generated plans consistent, adapt regular expressions, and tell dry runs from creations."""
 
 import itertools
 import os
 from urllib.parse import unquote, urlencode
 
 import schemathesis
+from schemathesis.openapi.checks import EnsureResourceAvailability
 
 ORG = os.environ["FUZZ_ORG"]
+CREATE_PLAN = "POST /v1/plans"
 numbers = itertools.count(1)
+# The plans whose last successful CREATE_PLAN was a dry run.
+dry_run_ids = set()
 # JSON without line breaks is a valid import with one line.
 schemathesis.serializer.alias("application/x-ndjson", "application/json")
 
@@ -47,6 +51,26 @@ def before_call(context, case, kwargs):
     # The id must match the path.
     if consistent and "objectId" in case.body and "objectId" in (case.path_parameters or {}):
         case.body["objectId"] = unquote(case.path_parameters["objectId"])
+
+
+@schemathesis.hook
+def after_call(context, case, response):
+    """Notes dry runs, which answer 200. A creation answers 201 or 204."""
+    if case.operation.label != CREATE_PLAN:
+        return
+    if response.status_code == 200:
+        dry_run_ids.add(response.json()["objectId"])
+    elif response.status_code in (201, 204) and isinstance(case.body, dict):
+        dry_run_ids.discard(case.body.get("objectId"))
+
+
+@schemathesis.hook
+def filter_failure(context, failure, case, response):
+    """Accepts a 404 after a dry run. Schemathesis takes every successful POST to a collection for a creation."""
+    if not isinstance(failure, EnsureResourceAvailability) or failure.created_with != CREATE_PLAN:
+        return True
+    object_id = str(case.path_parameters.get("objectId"))
+    return dry_run_ids.isdisjoint([object_id, unquote(object_id)])
 
 
 def dicts(value):
