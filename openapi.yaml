@@ -5701,10 +5701,6 @@ x-problems:
     status: 412
     title: Precondition failed
     detail: Read the plan again and retry your change with its current ETag.
-  head-too-large:
-    status: 431
-    title: Request Header Fields Too Large
-    detail: Send a shorter URL or fewer headers. Without the reverse proxy, this response has no body.
   body-too-large:
     status: 413
     title: Request body too large
@@ -5737,6 +5733,10 @@ x-problems:
     status: 429
     title: Too many concurrent requests
     detail: Wait for one of your requests to finish, or retry after `Retry-After` seconds.
+  head-too-large:
+    status: 431
+    title: Request Header Fields Too Large
+    detail: Send a shorter URL or fewer headers. Without the reverse proxy, this response has no body.
   internal:
     status: 500
     title: Internal server error

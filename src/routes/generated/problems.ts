@@ -123,12 +123,6 @@ export const problems = {
     title: 'Precondition failed',
     detail: 'Read the plan again and retry your change with its current ETag.',
   },
-  'head-too-large': {
-    type: 'urn:planbase:problem:head-too-large',
-    status: 431,
-    title: 'Request Header Fields Too Large',
-    detail: 'Send a shorter URL or fewer headers. Without the reverse proxy, this response has no body.',
-  },
   'body-too-large': {
     type: 'urn:planbase:problem:body-too-large',
     status: 413,
@@ -176,6 +170,12 @@ export const problems = {
     status: 429,
     title: 'Too many concurrent requests',
     detail: 'Wait for one of your requests to finish, or retry after `Retry-After` seconds.',
+  },
+  'head-too-large': {
+    type: 'urn:planbase:problem:head-too-large',
+    status: 431,
+    title: 'Request Header Fields Too Large',
+    detail: 'Send a shorter URL or fewer headers. Without the reverse proxy, this response has no body.',
   },
   internal: {
     type: 'urn:planbase:problem:internal',
