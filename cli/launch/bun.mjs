@@ -1,16 +1,18 @@
 /** Finds the Bun that npm has installed, and runs it. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { accessSync, constants, existsSync, statSync } from 'node:fs';
+import { accessSync, constants, existsSync, readFileSync, realpathSync, renameSync, statSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { constants as system } from 'node:os';
 import { dirname, join } from 'node:path';
 import { takeTurn } from './turn.mjs';
 
-/** Until Bun's install script has run, which npm may skip, a short text is in the place of its binary. */
+/** Bun's package has a short text in place of its binary, until its install script or `provideBun` replaces it. */
 const placeholderBytes = 100_000;
 
 /**
- * Returns the path of Bun's binary, which has the same name on every system.
+ * Returns the path of Bun's binary, which has the same name on every system. It does not run Bun's install script, which
+ * may download a binary that no lockfile has a checksum for.
  *
  * @param {string} root
  */
@@ -27,11 +29,29 @@ export async function provideBun(root) {
     });
   }
   await takeTurn(join(dirname(binary), '.planbase-turns'), async () => {
-    if (!isThere())
-      spawnSync(process.execPath, [join(folder, 'install.js')], { cwd: folder, stdio: ['ignore', 2, 2] });
+    if (!isThere()) renameSync(findSystemBinary(folder), binary);
   });
-  if (!isThere()) throw new Error(`Bun could not be installed in ${folder}.`);
   return binary;
+}
+
+/**
+ * Bun has an optional package for each system. npm may install those of both C libraries, of which only one runs.
+ *
+ * @param {string} folder of the package bun
+ */
+function findSystemBinary(folder) {
+  const manifest = realpathSync(join(folder, 'package.json'));
+  const { optionalDependencies } = JSON.parse(readFileSync(manifest, 'utf8'));
+  const file = process.platform === 'win32' ? 'bun.exe' : 'bun';
+  const found = Object.keys(optionalDependencies)
+    .flatMap((name) =>
+      (createRequire(manifest).resolve.paths(name) ?? []).map((at) => join(at, name, 'bin', file)),
+    )
+    .find((path) => existsSync(path) && spawnSync(path, ['--version']).status === 0);
+  if (found !== undefined) return found;
+  throw new Error(
+    'npm did not install a Bun that runs on this system. Check the network connection, and install again.',
+  );
 }
 
 /**

@@ -21,8 +21,11 @@ for (const name of ['.bin', ...Object.keys({ ...dependencies, ...optionalDepende
 }
 fs.writeFileSync('node_modules/.package-lock.json', '');
 if (optionalDependencies.bun) {
-  fs.writeFileSync('node_modules/bun/install.js', "require('fs').symlinkSync(process.env.BUN, 'bin/bun.exe')");
-  fs.writeFileSync('node_modules/bun/package.json', '{}');
+  const systems = { '@oven/absent': '1', '@oven/other': '1', '@oven/this': '1' };
+  fs.writeFileSync('node_modules/bun/package.json', JSON.stringify({ optionalDependencies: systems }));
+  for (const name of ['other', 'this']) fs.mkdirSync('node_modules/@oven/' + name + '/bin', { recursive: true });
+  fs.writeFileSync('node_modules/@oven/other/bin/bun', '#!/no/such/loader', { mode: 0o755 });
+  if (process.env.NPM !== 'skips') fs.symlinkSync(process.env.BUN, 'node_modules/@oven/this/bin/bun');
   fs.symlinkSync('../bun/bin/bun.exe', 'node_modules/.bin/bun');
 }`;
 
@@ -65,6 +68,13 @@ test('each command adds what it needs, and leaves the packages in use alone', as
   for (const command of ['test', 'quote', 'up']) await run(`./dev ${command}`);
   expect([readOrigins(), countRuns()]).toEqual(['first,in use,first', 3]);
   expect(fs.readFileSync(at('node_modules/.planbase-lock'), 'utf8')).toBe('first');
+});
+
+test('without a Bun for this system, a command says so, and the next one installs again', async () => {
+  const { run } = makeCheckout();
+  const errors = expect.stringContaining('did not install a Bun that runs');
+  expect(await run('node cli/planbase quote', 'skips')).toMatchObject({ code: 1, errors });
+  expect(await run('node cli/planbase quote')).toMatchObject({ code: 0, output: 'cli\n' });
 });
 
 test('commands that start at once install once', async () => {
