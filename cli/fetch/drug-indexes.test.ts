@@ -1,9 +1,10 @@
 /** Every URL here leads to a server that the test has started on loopback. */
 import { expect, test } from 'bun:test';
 import { once } from 'node:events';
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
+import { readText } from '../../src/sheets/decode.ts';
 import { atEnd, makeFolder } from '../../test/support/at-end.ts';
 import { toDrugsJson } from '../drugs/drugs-json.fixture.ts';
 import { followIndexes, readIndexUrls, usualLimits } from './drug-indexes.ts';
@@ -75,6 +76,24 @@ test('follows an index once for all of its insurers, and a failure affects only 
     },
     { failure: 'Insurer 44444: the Machine-Readable URL PUF has no index.' },
   ]);
+});
+
+test('files beyond maxKeptBytes are deleted once they are read, and the oldest stay', async () => {
+  const insurers = ['11111', '22222', '33333'].map((issuerId) => ({ issuerId }));
+  const urls = new Map(insurers.map(({ issuerId }) => [issuerId, [at('index', at('drugs', issuerId))]]));
+  const folder = makeFolder();
+  const sizeOf = (names) => names.reduce((sum, name) => sum + Bun.file(join(folder, name)).size, 0);
+  async function run(some, maxKeptBytes?: number) {
+    const options = { folder, allowedOrigin: origin, signal: new AbortController().signal, maxKeptBytes };
+    for await (const { files } of followIndexes(urls, some, options, { at() {} }))
+      expect(await readText(files[0].read())).toBe(text);
+    return readdirSync(folder).sort();
+  }
+  const first = await run(insurers.slice(0, 1));
+  for (const name of first) utimesSync(join(folder, name), 0, 0);
+  const bytes = sizeOf(first);
+  expect(await run(insurers.slice(1), bytes)).toEqual(first);
+  expect(await run(insurers, 0)).toEqual([]);
 });
 
 test.each([

@@ -1,4 +1,5 @@
 /** Follows the insurers' indexes to their `drugs.json` files. Third parties write these URLs and what is behind them. */
+import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
@@ -33,6 +34,8 @@ export const usualLimits = {
 export interface IndexOptions {
   readonly folder: string;
   readonly allowedOrigin: string | undefined;
+  /** How much may stay in the folder for the next run. Default: everything. */
+  readonly maxKeptBytes?: number | undefined;
   readonly signal: AbortSignal;
   readonly limits?: typeof usualLimits;
 }
@@ -54,7 +57,10 @@ export async function readIndexUrls(path: string): Promise<Map<string, string[]>
   return urls;
 }
 
-/** Downloads the files of one index at a time. An index speaks only for the insurers that have submitted it. */
+/**
+ * Downloads the files of one index at a time, which must be read before the next batch is requested. An index speaks only
+ * for the insurers that have submitted it.
+ */
 export async function* followIndexes(
   indexUrls: ReadonlyMap<string, readonly string[]>,
   all: readonly Insurer[],
@@ -77,7 +83,30 @@ export async function* followIndexes(
       options.signal.throwIfAborted();
       yield { insurers, failure: `${who}: ${toReason(error).replace(/\.$/, '')}.` };
     }
+    if (options.maxKeptBytes !== undefined) await trim(options.folder, options.maxKeptBytes);
     done++;
+  }
+}
+
+/**
+ * Deletes the downloads that don't fit. The oldest stay: each run reads the same files in the same order, so keeping the
+ * newest would delete every file before its next use.
+ */
+async function trim(folder: string, maxBytes: number): Promise<void> {
+  const names = await readdir(folder).catch(() => []);
+  const files = await Promise.all(
+    names.map(async (name) => {
+      const { size, mtimeMs } = await stat(join(folder, name));
+      return { name, size, mtimeMs };
+    }),
+  );
+  files.sort((a, b) => a.mtimeMs - b.mtimeMs);
+  let left = maxBytes;
+  // A download's version and its unfinished part have the same name, with further extensions.
+  for (const group of groupBy(files, ({ name }) => name.split('.')[0]).values()) {
+    const bytes = group.reduce((sum, { size }) => sum + size, 0);
+    if (bytes <= left) left -= bytes;
+    else for (const { name } of group) await rm(join(folder, name));
   }
 }
 

@@ -9,7 +9,7 @@ import type { DrugSources } from './sources.ts';
 
 /** Returns the exit code. */
 export async function fetchDrugs(
-  { indexes, rxTerms, allowedOrigin }: DrugSources,
+  { indexes, rxTerms, allowedOrigin, maxKeptBytes }: DrugSources,
   folder: string,
   target: DrugTarget,
   options: DrugOptions,
@@ -26,7 +26,7 @@ export async function fetchDrugs(
   const indexUrls = paths.includes(indexesPath) ? await readIndexUrls(indexesPath) : undefined;
   const { drugs, others } = await sortFiles(paths.filter((path) => path !== indexesPath));
   for (const path of others) console.error(`Warning: ${path} is not a release of RxTerms. Check its URL.`);
-  const following = { folder: join(folder, 'drugs'), allowedOrigin, signal };
+  const following = { folder: join(folder, 'drugs'), allowedOrigin, maxKeptBytes, signal };
   const code = await withLock(
     join(folder, '.lock'),
     () =>

@@ -13,6 +13,10 @@ export const downloadOptions = {
     text: "Let insurers' URLs lead to this origin, such as your own mirror. All others must be public and use HTTPS.",
   },
   folder: { value: 'FOLDER', text: 'Keep the files in FOLDER/<year>. Default: in the download cache.' },
+  'keep-drug-files': {
+    value: 'GB',
+    text: "Keep at most this much of the insurers' drug files for each plan year, and delete the rest once they are read. Default: all.",
+  },
 } as const;
 
 /** Returns the folder that has a subfolder for each plan year. */

@@ -27,3 +27,10 @@ test("RxTerms is last month's until the middle of a month, and the options for d
   expect([name('2027-01-10'), name('2027-01-20')]).toEqual(['RxTerms202612.zip', 'RxTerms202701.zip']);
   expect(() => listDrugSources(2027, { 'allow-origin': 'https://mirror.example' })).toThrow('needs --drugs');
 });
+
+test('--keep-drug-files takes gigabytes', () => {
+  const read = (text?: string) =>
+    listDrugSources(2027, { drugs: true, 'keep-drug-files': text }).maxKeptBytes;
+  expect([read(), read('0'), read('2.5')]).toEqual([undefined, 0, 2.5e9]);
+  expect(() => read('3GB')).toThrow('a number of gigabytes');
+});

@@ -172,6 +172,8 @@ export interface DrugSources {
   readonly rxTerms: Source;
   /** The one origin that insurers' URLs may have without being checked. */
   readonly allowedOrigin: string | undefined;
+  /** How much of the insurers' files stays on disk; undefined for all. */
+  readonly maxKeptBytes: number | undefined;
 }
 
 /** A month's release of RxTerms appears during its first half. */
@@ -186,7 +188,7 @@ export function listDrugSources(
   nowMs = Date.now(),
 ): DrugSources | undefined {
   if (!values['drugs']) {
-    const option = [drugIndexes.option, rxTerms.option, 'allow-origin'].find(
+    const option = [drugIndexes.option, rxTerms.option, 'allow-origin', 'keep-drug-files'].find(
       (name) => values[name] !== undefined,
     );
     if (option !== undefined) throw new UsageError(`--${option} needs --drugs.`);
@@ -206,7 +208,14 @@ export function listDrugSources(
       earlier: values[rxTerms.option] === undefined ? earlierMonths.map(toRelease) : [],
     },
     allowedOrigin: allowed && new URL(allowed).origin,
+    maxKeptBytes: readKeptBytes(values['keep-drug-files']),
   };
+}
+
+function readKeptBytes(gigabytes: unknown): number | undefined {
+  if (typeof gigabytes !== 'string') return undefined;
+  if (/^\d+(?:\.\d+)?$/.test(gigabytes)) return Number(gigabytes) * 1e9;
+  throw new UsageError('--keep-drug-files must be a number of gigabytes, such as 3.');
 }
 
 function toSource(
