@@ -19,6 +19,10 @@ permissions:
 
 concurrency: update-site
 
+defaults:
+  run:
+    shell: bash
+
 jobs:
   update:
     runs-on: ubuntu-latest
@@ -26,30 +30,50 @@ jobs:
     environment: github-pages
     steps:
       # The live edition, to compare with. A run that waited for another needs the branch as it is now.
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           path: site
           ref: ${{ github.ref }}
 
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 24
 
+      # A clone has the lockfile. Its first command installs exactly those packages, and runs none of their scripts.
       - name: Install Planbase
         env:
           PLANBASE: ${{ vars.PLANBASE }}
-        run: npm install --prefix . --no-audit --no-fund "${PLANBASE:?Set the repository variable PLANBASE.}"
+        run: |
+          if [[ $PLANBASE != *'#'?* ]]; then
+            echo 'Set the repository variable PLANBASE to URL#COMMIT.' >&2
+            exit 1
+          fi
+          url=${PLANBASE%#*}
+          git clone --quiet --filter=blob:none --no-checkout "${url#git+}" planbase
+          git -C planbase checkout --quiet "${PLANBASE##*#}" --
+          node planbase/cli/planbase update --help > /dev/null
+
+      # Each month starts with an empty cache, which gets rid of the files that are no longer used.
+      - name: Name the cache
+        id: cache
+        run: echo "prefix=downloads-$(date -u +%Y-%m)-" >> "$GITHUB_OUTPUT"
+
+      - uses: actions/cache/restore@v6
+        with:
+          path: downloads
+          key: ${{ steps.cache.outputs.prefix }}${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: ${{ steps.cache.outputs.prefix }}
 
       # The folder is safe to upload after any exit code, so one market's problem does not hold up the others.
+      # A runner has 14 GB of disk: 3 for the drug files of each of two plan years, and the rest for those being read.
       - name: Update
         id: update
         continue-on-error: true
-        shell: bash
         env:
           OPTIONS: ${{ secrets.UPDATE_OPTIONS }} ${{ inputs.remove-missing && '--remove-missing' || '' }}
         run: |
           read -ra options <<< "$OPTIONS"
-          npx --no planbase update site --folder downloads "${options[@]}" 2>&1 | tee update.log
+          node planbase/cli/planbase update site --folder downloads --keep-drug-files 3 "${options[@]}" 2>&1 | tee update.log
 
       - name: Commit
         working-directory: site
@@ -60,11 +84,18 @@ jobs:
           git push
 
       # A push with this job's token does not start a deployment by itself.
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: site
 
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5
+
+      # Unlike actions/cache, this also saves the downloads of a run that fails.
+      - uses: actions/cache/save@v6
+        if: ${{ !cancelled() && steps.update.outcome != 'skipped' }}
+        with:
+          path: downloads
+          key: ${{ steps.cache.outputs.prefix }}${{ github.run_id }}-${{ github.run_attempt }}
 
       # GitHub sends a notification about a failed run.
       - name: Ask for a look

@@ -44,8 +44,12 @@ describe.each([
       ),
     [],
   ],
-  // npm may be configured to run no scripts. Bun then lacks its binary.
-  ['its repository, without scripts', async () => `git+file://${instance.root}`, ['--ignore-scripts']],
+  // npm 12 runs no scripts by default, so Bun lacks its binary. It also refuses git URLs without the flag.
+  [
+    'its repository, without scripts',
+    async () => `git+file://${instance.root}`,
+    ['--ignore-scripts', '--allow-git=root'],
+  ],
 ])('installed from %s in an empty folder', (name, locate, options) => {
   const home = join(folder, name.replaceAll(/\W+/g, '-'));
   const planbase = (...args: readonly string[]) => run(home, 'npx', 'planbase', ...args);
