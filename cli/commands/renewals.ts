@@ -1,7 +1,7 @@
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { findToday } from '../../src/lib/days.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { describeClient, listGroups } from '../../src/people-files/book/groups.ts';
+import { describeClient, listGroups, needsCall } from '../../src/people-files/book/groups.ts';
 import { readBook } from '../../src/people-files/book/read-book.ts';
 import { type Renewed, renewBook } from '../../src/people-files/book/renew-book.ts';
 import {
@@ -72,15 +72,15 @@ export const renewals = defineCommand(
 
 /** The problems are printed above, and the workbook has the clients that need no call. */
 function describeGroups(rows: readonly Renewed[], today: string): string[] {
-  return listGroups(rows).flatMap(({ name, title, text, rows }) => {
-    const listed = name === 'no-action' ? [] : rows.filter(({ quote }) => quote !== undefined);
+  return listGroups(rows).flatMap(({ name, title, text, due, rows }) => {
+    const listed = needsCall(name) ? rows.filter(({ quote, client }) => quote ?? client.newPolicy) : [];
     const lines = listed.map((row) => {
       const { name, phone } = row.client;
       const advice = describeClient(row, today);
       return `${[name || `Row ${row.client.row}`, phone].filter(Boolean).join(', ')}: ${advice.title} ${advice.text}`;
     });
     return [
-      `${title} (${rows.length.toLocaleString('en-US')}). ${text}`,
+      `${title} (${rows.length.toLocaleString('en-US')}). ${text} ${due}`.trim(),
       ...shorten(lines).map((line) => `  ${line}`),
       '',
     ];

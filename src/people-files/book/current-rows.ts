@@ -12,6 +12,8 @@ import { findOtherBenefit, findPlanText, readTerm, type Term } from './policy-ce
 
 export interface CurrentRows {
   readonly sheets: readonly (readonly CensusRow[])[];
+  /** The rows of medical policies for the year after. They are not among those left out. */
+  readonly nextYear: CurrentRows['sheets'];
   readonly leftOut: readonly LeftOut[];
   /** What the broker must know about the client in a row. */
   readonly remarks: ReadonlyMap<CensusRow, readonly string[]>;
@@ -25,6 +27,7 @@ interface Entry {
   readonly birth: string;
   /** For a dependent's row that says nothing about a policy: the row above that does. */
   readonly leader: Entry | undefined;
+  readonly isNextYear: boolean;
   /** Why it is left out. */
   reason: string | undefined;
   readonly remarks: string[];
@@ -38,7 +41,6 @@ export function findCurrentRows(sheets: CurrentRows['sheets'], currentYear: numb
   for (const namesakes of groupBy(named, ({ label }) => label).values()) {
     const people = [...groupBy(namesakes, identify).values()].flatMap(splitNamesakes);
     for (const [at, own] of people.entries()) {
-      noteNewYear(own, currentYear);
       const rest = dropReplaced(own.filter((each) => findReason(each) === undefined));
       // Under the client's name, two children of one age are twins.
       if (at > 0 && own.every(isChild)) continue;
@@ -48,8 +50,11 @@ export function findCurrentRows(sheets: CurrentRows['sheets'], currentYear: numb
   noteUncounted(entries);
   return {
     sheets: bySheet.map((each) => each.filter((entry) => !findReason(entry)).map(({ row }) => row)),
-    leftOut: entries.flatMap(({ row, reason }) =>
-      reason ? { row: row.place.row, name: row.name, reason } : [],
+    nextYear: bySheet.map((each) =>
+      each.filter((entry) => (entry.leader ?? entry).isNextYear).map(({ row }) => row),
+    ),
+    leftOut: entries.flatMap(({ row, reason, isNextYear }) =>
+      reason && !isNextYear ? { row: row.place.row, name: row.name, reason } : [],
     ),
     remarks: new Map(entries.map(({ row, remarks }) => [row, remarks])),
   };
@@ -64,9 +69,9 @@ function toEntries(rows: readonly CensusRow[], currentYear: number): Entry[] {
   return rows.map((row) => {
     const term = readTerm(row, currentYear);
     const otherYear = term.year && term.year.value !== currentYear ? term.year.quoted : undefined;
+    const otherBenefit = findOtherBenefit(row, positions.get(row.source) ?? -1);
     const reason =
-      findOtherBenefit(row, positions.get(row.source) ?? -1) ??
-      (otherYear && `${otherYear}, but only plans of ${currentYear} are renewed`);
+      otherBenefit ?? (otherYear && `${otherYear}, but only plans of ${currentYear} are renewed`);
     const hasHome = row.cells.text('zipCode') + row.cells.text('county') !== '';
     const role = row.cells.isBlank('relationship') ? undefined : row.readRelationship();
     const isHead = role === 'self' || (role === undefined && hasHome && !byKey.has(row.key));
@@ -77,6 +82,7 @@ function toEntries(rows: readonly CensusRow[], currentYear: number): Entry[] {
       label: splitName(row.name).words.join(' ') || (row.key && `#${row.key}`),
       birth: row.table.readDays(row.cells.text('birth'), row.table.day)[0] ?? toPlain(row.birth),
       leader: follows ? (byKey.get(row.key) ?? above) : undefined,
+      isNextYear: otherBenefit === undefined && term.year?.value === currentYear + 1,
       reason,
       remarks: term.doubt === undefined ? [] : [term.doubt],
     };
@@ -96,14 +102,6 @@ function identify({ row: { cells }, birth }: Entry): string {
 
 const isChild = ({ row }: Entry): boolean =>
   row.readMembers(undefined).every(({ age }) => age < independentAge);
-
-function noteNewYear(own: readonly Entry[], currentYear: number): void {
-  const next = own.find(({ term }) => term.year?.value === currentYear + 1);
-  if (next === undefined) return;
-  const plan = findPlanText(next.row);
-  const remark = `Row ${next.row.place.row} already has a policy for ${currentYear + 1}${plan && `: ${plan}`}.`;
-  for (const { remarks } of own) remarks.push(remark);
-}
 
 /** Leaves out the policies that a person has canceled or changed, and returns the others. */
 function dropReplaced(own: readonly Entry[]): readonly Entry[] {

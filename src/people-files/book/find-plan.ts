@@ -2,7 +2,7 @@
 import { splitVariant, toShownId } from '../../plan/id.ts';
 import type { Quote, QuoteRequest } from '../../plan/types.ts';
 import { findHiosId } from '../census/values.ts';
-import type { Client, Household } from './client.ts';
+import type { Client, Household, NewPolicy } from './client.ts';
 
 type Refusal = { readonly refusal: string };
 type PreviousPlan = NonNullable<Quote['previousPlans']>[number];
@@ -10,15 +10,19 @@ type Wanted = Pick<Client, 'planId' | 'insurer'>;
 
 const maxNamed = 5;
 
+const toPlace = ({ zipCode, county }: Household) => ({
+  ...(zipCode && { zipCode }),
+  ...(county && { county }),
+});
+
 /** @param planYear the year to renew for */
 export function createPlanFinder(planYear: number, ask: (request: QuoteRequest) => Promise<Quote | Refusal>) {
   const byId = new Map<string, PreviousPlan>();
   const byPlace = new Map<string, Promise<Quote | Refusal>>();
 
-  async function list({ zipCode, county }: Household) {
-    const place = { ...(zipCode && { zipCode }), ...(county && { county }) };
+  async function list(household: Household) {
     const answer = await ask({
-      ...place,
+      ...toPlace(household),
       planYear,
       people: [{ age: 40 }],
       include: ['previousPlans'],
@@ -60,7 +64,7 @@ export function createPlanFinder(planYear: number, ask: (request: QuoteRequest) 
   return async (client: Client, household: Household): Promise<PreviousPlan | Refusal> => {
     const plan = await find(household, client);
     if ('refusal' in plan) return plan;
-    for (const other of client.sharesWith ?? []) {
+    for (const other of client.sharesWith?.filter(({ planId }) => planId !== '') ?? []) {
       const found = await find(household, other);
       if ('refusal' in found)
         return {
@@ -72,6 +76,27 @@ export function createPlanFinder(planYear: number, ask: (request: QuoteRequest) 
         };
     }
     return plan;
+  };
+}
+
+/** Returns a function that adds the plan's name to a new policy for which the file has only an ID. */
+export function createNameFinder(planYear: number, ask: (request: QuoteRequest) => Promise<Quote | Refusal>) {
+  const byPlace = new Map<string, Promise<Quote | Refusal>>();
+  return async (household: Household | undefined, policy: NewPolicy): Promise<NewPolicy> => {
+    if (household === undefined || policy.planName || !findHiosId(policy.planId)) return policy;
+    const place = toPlace(household);
+    const key = JSON.stringify(place);
+    // At 25, catastrophic plans are listed, too.
+    const listing =
+      byPlace.get(key) ?? ask({ ...place, planYear, people: [{ age: 25 }], exchange: 'any', limit: 200 });
+    byPlace.set(key, listing);
+    const answer = await listing;
+    const toId = (id: string) => splitVariant(toShownId(id)).standardId;
+    const plan =
+      'refusal' in answer
+        ? undefined
+        : answer.items.find(({ objectId }) => toId(objectId) === toId(policy.planId));
+    return { ...policy, planName: plan?.planName, insurer: policy.insurer ?? plan?.issuer };
   };
 }
 

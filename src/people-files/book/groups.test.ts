@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import { askRenewal, plan, toTestId } from '../../plan/renewal/renewal.fixture.ts';
-import { describeClient, findGroup, listGroups } from './groups.ts';
+import { describeClient, findGroup, listAllGroups, listGroups } from './groups.ts';
 import { renewBook } from './renew-book.ts';
 
 const planId = toTestId('A1');
@@ -20,7 +20,7 @@ async function renewAll(plans, clients, { now = new Date(2026, 10, 27), state = 
     })),
   };
   const ask = async (request) =>
-    request.include.includes('previousPlans')
+    request.include?.includes('previousPlans')
       ? { previousPlans }
       : { ...askRenewal(plans, { currentPlan: undefined, ...request }, options).quote, state };
   return (await renewBook(book, ask, undefined, now)).rows;
@@ -31,7 +31,13 @@ const cheaper = (rate) => [plan('A1', 560), plan('B1', rate)];
 const losing = { income: 64_500, previousIncome: 60_000 };
 const older = { people: [{ age: 64 }] };
 
+const newPolicy = { isCanceled: false, planId: toTestId('B1'), start: '2027-01-01', netPremium: 46 };
+
 test.each([
+  ['canceled', [plan('B1', 500)], { client: { newPolicy: { ...newPolicy, isCanceled: true } } }],
+  ['enrolled', [plan('B1', 500)], { client: { newPolicy } }],
+  ['enrolled', calm, { client: { newPolicy, household: undefined, problems: ['No ZIP code.'] } }],
+  ['needs-checking', calm, { client: { newPolicy: { ...newPolicy, missingPeople: 1 } } }],
   ['insurer-leaving', [plan('B1', 500)], { ...older, ...losing }],
   ['turning-65', [plan('B1', 500)], { people: [{ age: 65 }] }],
   ['turning-65', cheaper(400), { ...older, ...losing }],
@@ -89,3 +95,66 @@ test.each([
     expect(request.effectiveDate).toBe(start);
   },
 );
+
+test('an enrolled client has the new plan and the file’s premium, and no quote', async () => {
+  const rows = await renewAll(calm, [{ client: { newPolicy } }]);
+  expect(rows[0].quote).toBeUndefined();
+  expect(describeClient(rows[0], '2026-11-27')).toEqual({
+    title: 'Enrolled in B1.',
+    text: '$46 a month, from January 1, 2027.',
+  });
+  expect(listAllGroups(rows)).toMatchObject([{ name: 'enrolled', due: '' }]);
+});
+
+test.each([
+  [[plan('B1', 500)], [{}], 'Deadline: December 31.'],
+  [cheaper(400), [{}], 'Deadline: January 15.'],
+  [cheaper(400), [{}, { client: { coverageEnds: '2026-12-30' } }], 'First deadline: December 30.'],
+  [
+    calm,
+    [{ people: [{ age: 65 }], client: { members: [{ birthDate: '1961-12-10' }] } }],
+    'Deadline: March 31.',
+  ],
+  [calm, [{}], ''],
+])('each group has its own deadline (%#)', async (plans, clients, due) => {
+  const rows = await renewAll(plans, clients, { now: new Date(2026, 11, 27) });
+  expect(listGroups(rows).map((group) => group.due)).toEqual([due]);
+});
+
+test.each([
+  [['netPremium'], 520, 520],
+  [['premium', 'netPremium'], 570, 570],
+  [['premium'], 570, 570],
+  [['credit'], 20, 530],
+  [['netPremium'], 100, undefined],
+])('a stated %j of %d makes today’s premium %p, not the calculated $550', async (kinds, amount, before) => {
+  const [row] = await renewAll(calm, [{ client: { stated: [{ column: 'A', kinds, amounts: [amount] }] } }]);
+  expect(row.conclusion.before).toBe(before);
+});
+
+const noCredit = { income: 40_000, people: [{ age: 40, isCreditEligible: false }] };
+
+test('whoever can get a credit only in the current year loses it', async () => {
+  const rows = await renewAll(calm, [
+    { ...noCredit, income: 45_000, client: { losesCredit: true } },
+    noCredit,
+  ]);
+  expect(rows.map(findGroup)).toEqual(['credit-lost', 'no-action']);
+});
+
+test('a plan off the exchange has no credit, but the alternatives do', async () => {
+  const [row] = await renewAll(calm, [{ income: 40_000, client: { isOffExchange: true } }]);
+  expect(row.conclusion).toMatchObject({ before: 550, now: 560 });
+  expect(findGroup(row)).toBe('large-saving');
+});
+
+// 10.22% of $40,000 is $340.66 a month, and the lowest silver premium is $560.
+test.each([
+  [{}, /pays less than \$220 a month for the employee alone.* credit of \$\d+ a month/],
+  [{ allowance: 200 }, /ICHRA of \$200 a month is unaffordable/],
+  [{ allowance: 220 }, /^(?!.*ICHRA)/],
+])('an ICHRA of %j can be declined if it is unaffordable', async (ichra, text) => {
+  const [row] = await renewAll(calm, [{ ...noCredit, client: { ichra } }]);
+  expect(row.quote.renewal.credit).toBe(0);
+  expect(describeClient(row, '2026-11-27').text).toMatch(text);
+});

@@ -1,4 +1,5 @@
 /** A book as a work list: each client in the most urgent group that fits, with what to tell them. */
+import { toMonthAndDay } from '../../lib/days.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import type { Conclusion } from '../../plan/renewal/conclusion.ts';
 import {
@@ -7,14 +8,17 @@ import {
   largeAmount,
   namePlan,
 } from '../../plan/renewal/conclusion-words.ts';
+import { describeDeclining } from './decline-ichra.ts';
+import { describeCanceled, describeEnrolled } from './new-policy-words.ts';
 import type { Renewed } from './renew-book.ts';
 import { compareStated } from './stated.ts';
 
 /** The most urgent first. */
 export const groups = {
+  canceled: { title: 'Policy canceled', text: 'They may have no coverage in the new year.' },
   'insurer-leaving': { title: 'Insurer leaving', text: 'Their plans end December 31.' },
   'turning-65': { title: 'Turning 65', text: 'The tax credit usually ends when Medicare can start.' },
-  'credit-lost': { title: 'Credit lost', text: 'Check their income first.' },
+  'credit-lost': { title: 'Credit lost', text: 'Check their income and eligibility first.' },
   'plan-ending': { title: 'Plan ending', text: 'No plan follows theirs.' },
   'needs-checking': { title: 'Needs checking', text: 'Something is missing or in doubt.' },
   'large-saving': { title: 'Large saving', text: `Switching saves $${largeAmount} a month or more.` },
@@ -24,12 +28,17 @@ export const groups = {
   },
   'no-plan': { title: 'No plan yet', text: 'They have no plan to renew.' },
   'no-action': { title: 'No action', text: 'Their plans renew with little change.' },
+  enrolled: { title: 'Enrolled', text: 'They have a policy for the new year.' },
 } as const satisfies Record<string, Lines>;
 
 export type GroupName = keyof typeof groups;
 
+export const needsCall = (name: GroupName): boolean => name !== 'no-action' && name !== 'enrolled';
+
 export interface Group extends Lines {
   readonly name: GroupName;
+  /** Such as `Deadline: December 31.`; empty if there is none. */
+  readonly due: string;
   readonly rows: readonly Renewed[];
 }
 
@@ -44,7 +53,9 @@ export const listDoubts = ({ client, quote }: Renewed): string[] => [
 ];
 
 export function findGroup(row: Renewed): GroupName {
-  const { quote, request, conclusion } = row;
+  const { client, quote, request, conclusion, enrolled, declining } = row;
+  if (enrolled !== undefined) return enrolled.missingPeople ? 'needs-checking' : 'enrolled';
+  if (client.newPolicy?.isCanceled) return 'canceled';
   if (quote === undefined) return 'needs-checking';
   if (conclusion === undefined) return 'no-plan';
   const { kind, increase, changes } = conclusion;
@@ -54,13 +65,17 @@ export function findGroup(row: Renewed): GroupName {
   if (kind === 'plan-ends') return 'plan-ending';
   if (kind === 'unknown') return 'needs-checking';
   if (toSaving(conclusion) >= largeAmount) return 'large-saving';
-  if (increase === undefined || request?.income === undefined || listDoubts(row).length > 0)
+  if (increase === undefined || request?.income === undefined || declining || listDoubts(row).length > 0)
     return 'needs-checking';
   return increase >= largeAmount || changes.length > 0 ? 'large-change' : 'no-action';
 }
 
+/** Returns the groups of the clients who have yet to enroll. */
+export const listGroups = (rows: readonly Renewed[]): Group[] =>
+  listAllGroups(rows).filter(({ name }) => name !== 'enrolled');
+
 /** Returns the groups that have clients. In each, whoever has the most at stake comes first. */
-export function listGroups(rows: readonly Renewed[]): Group[] {
+export function listAllGroups(rows: readonly Renewed[]): Group[] {
   const byName = groupBy(rows, findGroup);
   return (Object.keys(groups) as GroupName[]).flatMap((name) => {
     const toStake = ({ conclusion }: Renewed) =>
@@ -71,8 +86,15 @@ export function listGroups(rows: readonly Renewed[]): Group[] {
       0;
     const own = byName.get(name)?.toSorted((a, b) => toStake(b) - toStake(a) || a.client.row - b.client.row);
     if (own === undefined) return [];
-    return { name, ...groups[name], ...(name === 'insurer-leaving' && nameInsurer(own)), rows: own };
+    const due = needsCall(name) ? describeDue(own) : '';
+    return { name, due, ...groups[name], ...(name === 'insurer-leaving' && nameInsurer(own)), rows: own };
   });
+}
+
+function describeDue(rows: readonly Renewed[]): string {
+  const [first, other] = [...new Set(rows.flatMap(({ deadline }) => deadline ?? []))].sort();
+  if (first === undefined) return '';
+  return `${other === undefined ? 'Deadline' : 'First deadline'}: ${toMonthAndDay(new Date(first), 'en')}.`;
 }
 
 function nameInsurer(rows: readonly Renewed[]) {
@@ -86,7 +108,16 @@ function nameInsurer(rows: readonly Renewed[]) {
  * @param today such as `2026-11-27`
  */
 export function describeClient(row: Renewed, today: string): Lines {
-  const { client, problems, request, quote, conclusion } = row;
+  const { client, enrolled } = row;
+  if (enrolled !== undefined) return describeEnrolled(enrolled);
+  const advice = describeAdvice(row, today);
+  if (!client.newPolicy?.isCanceled) return advice;
+  const { title, text } = describeCanceled(client.newPolicy);
+  return { title, text: [text, advice.title, advice.text].filter(Boolean).join(' ') };
+}
+
+function describeAdvice(row: Renewed, today: string): Lines {
+  const { client, problems, request, quote, conclusion, declining } = row;
   if (quote === undefined) return { title: 'Not quoted.', text: problems.join(' ') };
   const { renewal, picks = [], subsidy } = quote;
   const addCaveats = ({ title, text }: Lines, ...caveats: (string | false)[]) => ({
@@ -94,6 +125,7 @@ export function describeClient(row: Renewed, today: string): Lines {
     text: [
       text,
       ...caveats,
+      declining && describeDeclining(declining),
       ...listDoubts(row),
       request?.income === undefined && 'Ask for their income: prices are before any tax credit.',
     ]
@@ -112,6 +144,8 @@ export function describeClient(row: Renewed, today: string): Lines {
   const names = client.members.map(({ name }) => name);
   return addCaveats(
     describeConclusion(conclusion, { ...quote, renewal }, today, names),
-    conclusion.now !== undefined && conclusion.before === undefined && 'Today’s premium is unknown.',
+    conclusion.now !== undefined &&
+      renewal.previous.netPremium === undefined &&
+      'Today’s premium is unknown.',
   );
 }

@@ -23,7 +23,6 @@ const start = 'Client,DOB,ZIP,Income,Plan';
 
 describe('keeps the current medical policy', () => {
   test.each([
-    ['Effective Date', '1/1/2026', '1/1/2027', 'only plans of 2026'],
     ['Effective Date', '7/1/2026', '1/1/2026', 'row 3 has a later policy'],
     ['Start Date', '2026-01-01', '2024-03-01', 'row 3 has a later policy'],
     ['Plan Year', '2026', '2025', 'Plan Year is "2025"'],
@@ -60,12 +59,10 @@ describe('keeps the current medical policy', () => {
     expect(await summarize(lines)).toEqual(['Di Oak @A 66', 'Al Ash @A 40,9']);
   });
 
-  test('and remarks on an early date, a policy for the new year, and a person who no longer counts', async () => {
+  test('and remarks on an early date, and on a person who no longer counts', async () => {
     const { clients } = await read([
       `Family ID,${start},Effective Date,Product`,
       `1,${al},@A,1/1/2024,`,
-      '2,Di Oak,6/1/1960,77004,30000,@A,1/1/2026,',
-      '2,Di Oak,6/1/1960,77004,30000,@B,1/1/2027,',
       '3,Ed Elm,6/1/1970,77004,40000,@A,1/1/2026,',
       '3,Fay Elm,6/1/2015,77004,40000,@C,1/1/2026,Dental',
       ',Gil Fir,6/1/1975,77004,45000,@A,,',
@@ -74,9 +71,8 @@ describe('keeps the current medical policy', () => {
     ]);
     expect(clients.map(({ remarks }) => remarks)).toEqual([
       [has('Check that this is still the plan in 2026')],
-      [has('Row 4 already has a policy for 2027')],
-      [has('row 6 is left out, and does not count')],
-      [has('row 9 is left out')],
+      [has('row 4 is left out, and does not count')],
+      [has('row 7 is left out')],
     ]);
   });
 
@@ -87,7 +83,7 @@ describe('keeps the current medical policy', () => {
   });
 
   test('and names the column if there is none', async () => {
-    await expect(read([`${start},Plan Year`, `${al},@A,2027`])).rejects.toThrow('Plan Year is "2027"');
+    await expect(read([`${start},Plan Year`, `${al},@A,2025`])).rejects.toThrow('Plan Year is "2025"');
   });
 });
 

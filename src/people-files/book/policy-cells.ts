@@ -52,21 +52,23 @@ export interface Term {
   readonly doubt?: string;
 }
 
+/** Returns the days in all columns with one meaning, as far as they are known: whole, as a year, or empty. */
+export const readDates = (row: CensusRow, meaning: string, currentYear: number) =>
+  listCells(row, meaning).map(({ text, quoted }) => {
+    const day = row.table.readDays(text, `${currentYear + 30}`)[0] ?? /20\d\d/.exec(text)?.[0] ?? '';
+    return { day, quoted, value: Number(day.slice(0, 4)), isYear: /^(?:PY ?)?20\d\d$/i.test(text) };
+  });
+
 /** An insurer keeps the first effective date for as long as a policy is renewed, so an early one proves nothing. */
 export function readTerm(row: CensusRow, currentYear: number): Term {
-  const read = (meaning: string) =>
-    listCells(row, meaning).map(({ text, quoted }) => {
-      const day = row.table.readDays(text, `${currentYear + 30}`)[0] ?? /20\d\d/.exec(text)?.[0] ?? '';
-      return { day, quoted, value: Number(day.slice(0, 4)), isYear: /^(?:PY ?)?20\d\d$/i.test(text) };
-    });
-  const cells = read('planYear').sort((a, b) => b.day.localeCompare(a.day));
+  const cells = readDates(row, 'planYear', currentYear).sort((a, b) => b.day.localeCompare(a.day));
   const [latest] = cells;
   if (latest === undefined) return { start: '' };
   const { day: start, quoted } = latest;
   if (start === '') return { start, doubt: `${quoted}, which is not a year or a date.` };
   const year = cells.find(({ isYear }) => isYear) ?? (latest.value >= currentYear ? latest : undefined);
   if (year !== undefined) return { start, year };
-  const end = read('endDate').find(({ day }) => day !== '');
+  const end = readDates(row, 'endDate', currentYear).find(({ day }) => day !== '');
   if (end === undefined)
     return { start, doubt: `${quoted}. Check that this is still the plan in ${currentYear}.` };
   return end.value < currentYear ? { start, year: end } : { start };

@@ -2,6 +2,7 @@
 import type { NamedFile } from '../../sheets/decode.ts';
 import { findDeparture } from '../census/eligibility.ts';
 import type { Family } from '../census/families.ts';
+import { statusMask } from '../census/immigration.ts';
 import { type Corrections, openCensus } from '../census/open-census.ts';
 import { describeLeftOut, type LeftOut, type Review } from '../census/review.ts';
 import type { Client } from './client.ts';
@@ -10,6 +11,7 @@ import { checkCoveredCount } from './covered-count.ts';
 import { findCurrentRows } from './current-rows.ts';
 import { findHouseholds } from './households.ts';
 import { findDoubtfulIncome, incomeColumns } from './income.ts';
+import { addNewPolicies } from './new-policies.ts';
 import { findPlanText } from './policy-cells.ts';
 import { listRows, readPolicies } from './read-policies.ts';
 import { joinHouseholds, toClients } from './tax-households.ts';
@@ -52,13 +54,20 @@ export async function readBook(
       stop(
         `${file}: most amounts in "${header}" are low for a year. Say whether the column means yearly income or monthly income.`,
       );
+    if (row?.table.columns.some(({ values }) => values.some((text) => text.includes(statusMask))))
+      notes.push(
+        'Some cells were masked for privacy, and may affect a tax credit. If a column says who can get one, its meaning is "credit eligibility".',
+      );
   }
   const current = findCurrentRows(sheets, planYear - 1);
   const families = findHouseholds(current.sheets, notes);
-  const leftOut = [...current.leftOut];
+  const next = findCurrentRows(current.nextYear, planYear);
+  const newFamilies = findHouseholds(next.sheets, notes);
+  const leftOut = [...current.leftOut, ...next.leftOut];
   const [example] = leftOut;
-  if (families.length === 0) stop(`${file} has no client.${example ? ` ${describeLeftOut(example)}` : ''}`);
-  if (families.length > maxClients)
+  if (families.length + newFamilies.length === 0)
+    stop(`${file} has no client.${example ? ` ${describeLeftOut(example)}` : ''}`);
+  if (Math.max(families.length, newFamilies.length) > maxClients)
     stop(`${file} has more than 10,000 clients. Split it into several files.`);
 
   const staying = families.filter((family) => {
@@ -68,10 +77,16 @@ export async function readBook(
     leftOut.push({ row: row.place.row, name: row.name, reason });
     return false;
   });
-  const households = joinHouseholds(staying.map((family) => readPolicies(family, current.remarks)));
+  const households = joinHouseholds(
+    addNewPolicies(
+      staying.map((family) => readPolicies(family, current.remarks)),
+      newFamilies.flatMap((family) => readPolicies(family, next.remarks)),
+      planYear,
+    ),
+  );
   for (const policies of households) checkCoveredCount(policies);
-  const placed = new Set(families.flatMap(listRows));
-  const strays = current.sheets.flat().filter((row) => !placed.has(row));
+  const placed = new Set([...families, ...newFamilies].flatMap(listRows));
+  const strays = [...current.sheets, ...next.sheets].flat().filter((row) => !placed.has(row));
   const clients = [
     ...households.flatMap(toClients),
     ...strays.map((row) => ({ ...readContact([row]), members: [], planId: '', problems: row.problems })),
@@ -82,7 +97,7 @@ export async function readBook(
     planYear,
     clients: clients.sort(byRow),
     leftOut: leftOut.sort(byRow),
-    notes,
+    notes: [...new Set(notes)],
     review: review(),
   };
 }

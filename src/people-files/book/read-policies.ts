@@ -10,6 +10,7 @@ import type { Family } from '../census/families.ts';
 import { readHome } from '../census/offer-cells.ts';
 import { findHiosId, type Relationship } from '../census/values.ts';
 import { readContact, readMembers } from './contact.ts';
+import { readCredit, readStanding } from './credit-cells.ts';
 import type { CurrentRows } from './current-rows.ts';
 import { incomeColumns, readIncome } from './income.ts';
 import { findPlanText, listCells } from './policy-cells.ts';
@@ -36,17 +37,26 @@ export function readPolicies(family: Family, remarks: CurrentRows['remarks']): P
   const toPolicy = (rows: Rows): Policy => {
     const { name, phone, language, ...contact } = readContact(rows);
     const [insurer] = rows.flatMap((row) => listCells(row, 'insurer'));
+    const {
+      people: own,
+      doubts,
+      ...credit
+    } = readCredit(
+      rows,
+      people.filter(({ row }) => rows.includes(row)),
+    );
     const client = {
       ...contact,
+      ...credit,
       name: (rows[0] !== family.row && rows[0].dependentName) || name || household.name,
       phone: phone || household.phone,
       language: language || household.language,
       planId: readPlan(rows),
       insurer: insurer?.text ?? '',
       stated: readStated(rows),
-      remarks: [...new Set(rows.flatMap((row) => remarks.get(row) ?? []))],
+      remarks: [...new Set(rows.flatMap((row) => remarks.get(row) ?? [])), ...doubts],
     };
-    return { client, rows, home, people: people.filter(({ row }) => rows.includes(row)) };
+    return { client, rows, home, people: own };
   };
   const covered = new Set(
     people.filter(({ person }) => person.needsCoverage !== false).map(({ row }) => row),
@@ -122,6 +132,8 @@ function readPeople({ row: head, dependents }: Family) {
         row,
         person: toQuoted(each, hasWaived),
         member: named[at] ?? { name: '' },
+        // One cell for several people speaks only for the first.
+        standing: at === 0 ? readStanding(row, prefix) : undefined,
       }));
     };
     const isApart = row !== head && (row.cells.has('dependent.birth') || row.cells.has('dependent.age'));

@@ -1,14 +1,20 @@
 /** Asks for each client's renewal, as the plan finder does for one. No premium is calculated here. */
 
+import { findToday } from '../../lib/days.ts';
 import { inGroups } from '../../lib/groups.ts';
 import { findCoverageStart } from '../../plan/enrollment/coverage-start.ts';
+import type { Day } from '../../plan/enrollment/periods.ts';
 import { parseObjectId, splitVariant, toObjectId, toShownId } from '../../plan/id.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
 import { type Conclusion, conclude } from '../../plan/renewal/conclusion.ts';
-import { findSwitchStart } from '../../plan/renewal/switching.ts';
+import { findSwitching, findSwitchStart } from '../../plan/renewal/switching.ts';
+import { isCreditEligible } from '../../plan/subsidy/applicants.ts';
 import type { Quote, QuoteRequest } from '../../plan/types.ts';
-import { createPlanFinder } from './find-plan.ts';
+import type { NewPolicy } from './client.ts';
+import { type Declining, quoteDeclining } from './decline-ichra.ts';
+import { createNameFinder, createPlanFinder } from './find-plan.ts';
 import type { Book, Client } from './read-book.ts';
+import { preferStated } from './stated.ts';
 
 /** Answers `POST /v1/quotes`, with the reason if the request is invalid. It throws if no client can be quoted. */
 export type AskQuote = (request: QuoteRequest) => Promise<Quote | { readonly refusal: string }>;
@@ -22,6 +28,11 @@ export interface Renewed {
   readonly quote?: Quote;
   /** There is one for each renewal. */
   readonly conclusion?: Conclusion;
+  /** The last day to act, if it is known and has not passed. */
+  readonly deadline?: Day | undefined;
+  /** An active policy for the new year, with its plan's name. Such a client is not quoted. */
+  readonly enrolled?: NewPolicy;
+  readonly declining?: Declining | undefined;
 }
 
 export interface Renewals {
@@ -45,10 +56,14 @@ export async function renewBook(
 ): Promise<Renewals> {
   const { file, planYear, clients } = book;
   const findPlan = createPlanFinder(planYear, ask);
+  const addPlanName = createNameFinder(planYear, ask);
   const statesByPlace = new Map<string, string>();
 
   /** The start depends on the state and on whether the plan ends. Only a quote tells those, so a few clients take two. */
   async function renew(client: Client): Promise<Renewed> {
+    const { newPolicy } = client;
+    if (newPolicy?.isCanceled === false)
+      return { client, problems: [], enrolled: await addPlanName(client.household, newPolicy) };
     const place = toPlace(client);
     const findStart = (state: string, isPlanLost: boolean) => {
       const { reason, earliest } = findCoverageStart(state, now, client.coverageEnds);
@@ -63,7 +78,12 @@ export async function renewBook(
     statesByPlace.set(place, quote.state);
     const isPlanLost = conclusion?.mustChoose || quote.renewal?.hasInsurerLeft === true;
     const start = findStart(quote.state, isPlanLost);
-    return start === likely ? row : renewFrom(client, start);
+    const renewed = start === likely ? row : await renewFrom(client, start);
+    return {
+      ...renewed,
+      deadline: findDeadline(renewed, now, isPlanLost),
+      declining: await quoteDeclining(renewed, ask),
+    };
   }
 
   async function renewFrom(client: Client, effectiveDate: string): Promise<Renewed> {
@@ -82,11 +102,14 @@ export async function renewBook(
       const quote = await ask(request);
       return 'refusal' in quote ? fail(quote.refusal) : { client, problems, request, quote };
     }
-    const { variant } = splitVariant(toShownId(client.planId));
+    const variant = client.isOffExchange ? '00' : splitVariant(toShownId(client.planId)).variant;
     const plan = await findPlan(client, household);
     if ('refusal' in plan) return fail(plan.refusal);
     const request: QuoteRequest = {
       ...household,
+      people: household.people.map((person) =>
+        client.losesCredit && !isCreditEligible(person) ? { ...person, wasCreditEligible: true } : person,
+      ),
       planYear,
       effectiveDate,
       services,
@@ -103,12 +126,13 @@ export async function renewBook(
     if (renewal.alternatives === undefined)
       return fail('The answer has no alternatives. Upgrade the server.');
     const birthDates = client.members.map(({ birthDate }) => birthDate);
+    const previous = preferStated(client.stated, renewal.previous);
     return {
       client,
       problems,
       request,
       quote,
-      conclusion: conclude(request, { ...quote, renewal }, birthDates),
+      conclusion: conclude(request, { ...quote, renewal: { ...renewal, previous } }, birthDates),
     };
   }
 
@@ -125,6 +149,22 @@ export async function renewBook(
   await Promise.all(Array.from({ length: concurrency }, work)).finally(() => waiting.splice(0));
   const toRank = (row: Renewed) => findIncrease(row) ?? (row.quote ? -1e12 : -2e12);
   return { book, rows: rows.sort((a, b) => toRank(b) - toRank(a) || a.client.row - b.client.row) };
+}
+
+function findDeadline(
+  { client, quote, conclusion }: Renewed,
+  now: Date,
+  isPlanLost: boolean,
+): Day | undefined {
+  if (quote === undefined) return undefined;
+  if (conclusion?.isAllMedicare) {
+    const days = conclusion.medicare.flatMap(({ dates }) => dates?.signUpTo ?? []);
+    return days.sort().find((day) => day >= findToday(now));
+  }
+  const { reason, deadline } = findCoverageStart(quote.state, now, client.coverageEnds);
+  return reason === 'losing-coverage'
+    ? deadline
+    : findSwitching(quote.state, quote.planYear, now, isPlanLost).deadline;
 }
 
 const toPlace = ({ household }: Client) => household?.county ?? household?.zipCode ?? '';

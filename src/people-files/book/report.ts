@@ -10,7 +10,8 @@ import { fromCents, toCents } from '../../plan/money.ts';
 import { describeSource, mergeSources, noteDifferences, warnIfYearIsOver } from '../../plan/quote/source.ts';
 import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../../sheets/sheet.ts';
 import { describeLeftOut, listReadings } from '../census/review.ts';
-import { describeClient, findGroup, groups, listDoubts, listGroups } from './groups.ts';
+import { findHiosId } from '../census/values.ts';
+import { describeClient, findGroup, groups, listAllGroups, listDoubts, needsCall } from './groups.ts';
 import { findIncrease, type Renewals, type Renewed } from './renew-book.ts';
 
 /** Less than this may have been meant for a month. */
@@ -83,13 +84,15 @@ export const listProblems = ({ rows }: Renewals): string[] => rows.flatMap(({ pr
 export function describeRenewals({ rows, book }: Renewals): string {
   const countRows = (test: (row: Renewed) => unknown) => rows.filter(test).length;
   const parts = [
+    [countRows(({ enrolled }) => enrolled), 'enrolled'],
+    [countRows(({ client }) => client.newPolicy?.isCanceled), 'with a canceled policy'],
     [countRows((row) => (findIncrease(row) ?? 0) > 0), 'with a higher premium'],
     [countRows(findLostCredit), 'with a lost tax credit'],
     [countRows(({ quote }) => quote?.renewal?.hasInsurerLeft), 'whose insurer leaves'],
     [countRows(describeVariantChange), 'with a changed variant'],
     [countRows((row) => row.conclusion && findIncrease(row) === undefined), 'with an unknown change'],
     [countRows(({ request }) => request && request.income === undefined), 'without an income'],
-    [countRows(({ quote }) => quote === undefined), 'with errors'],
+    [countRows(({ quote, enrolled }) => !quote && !enrolled), 'with errors'],
   ] as const;
   const found = parts
     .filter(([number]) => number > 0)
@@ -178,12 +181,13 @@ const listWorkColumns = (planYear: number, today: string): ItemColumn<Renewed>[]
   { title: 'Phone', value: ({ client }) => client.phone || undefined },
   toAdviceColumn(today),
   money('Monthly now', ({ conclusion }) => conclusion?.before),
-  money(`In ${planYear}`, ({ conclusion }) => conclusion?.now),
+  money(`In ${planYear}`, ({ conclusion, enrolled }) => enrolled?.netPremium ?? conclusion?.now),
   { title: 'Alternative', value: ({ conclusion }) => conclusion?.option?.item.planName },
   { title: 'Alternative ID', value: ({ conclusion }) => toId(conclusion?.option?.item.objectId) },
   money('Its premium', ({ conclusion }) => conclusion?.option?.premium),
   money('Monthly saving', ({ conclusion }) => conclusion?.option?.monthlySaving),
   money('Expected yearly saving', ({ conclusion }) => conclusion?.option?.yearlySaving),
+  { title: 'Deadline', value: (row) => (needsCall(findGroup(row)) ? row.deadline : undefined) },
 ];
 
 function listColumns(planYear: number, today: string): ItemColumn<Renewed>[] {
@@ -194,7 +198,10 @@ function listColumns(planYear: number, today: string): ItemColumn<Renewed>[] {
   return [
     { title: 'Client', value: ({ client }) => client.name || undefined },
     money(`${planYear - 1} net premium`, ({ quote }) => quote?.renewal?.previous.netPremium),
-    money(`${planYear} net premium`, ({ quote }) => quote?.renewal?.netPremium),
+    money(
+      `${planYear} net premium`,
+      ({ quote, enrolled }) => enrolled?.netPremium ?? quote?.renewal?.netPremium,
+    ),
     money('Increase', findIncrease),
     { title: 'Increase, %', format: 'percent', value: toShare },
     { title: 'Current plan', value: ({ quote }) => quote?.renewal?.previous.planName },
@@ -220,6 +227,8 @@ function listColumns(planYear: number, today: string): ItemColumn<Renewed>[] {
     { title: 'Your notes', value: ({ client }) => client.notes || undefined },
     groupColumn,
     toAdviceColumn(today),
+    { title: 'Enrolled in', value: ({ enrolled }) => enrolled?.planName },
+    { title: 'Enrolled plan ID', value: ({ enrolled }) => enrolled && findHiosId(enrolled.planId) },
   ];
 }
 
@@ -231,7 +240,7 @@ export function toRenewalSheets(renewals: Renewals, today = findToday()): Sheet[
     toSheet(
       'Work list',
       listWorkColumns(book.planYear, today),
-      listGroups(rows).flatMap((group) => group.rows),
+      listAllGroups(rows).flatMap((group) => group.rows),
     ),
     ...(problems.length > 0 ? [toSheet('Problems', [{ title: 'Problem', value: String }], problems)] : []),
     toAboutSheet([

@@ -253,7 +253,7 @@ function listTogether(policy: Policy, others: readonly Policy[], uncovered: read
     member,
   });
   const elsewhere = others.flatMap(({ client, people }) => {
-    const isOnExchange = splitVariant(client.planId).variant !== '00';
+    const isOnExchange = !client.isOffExchange && splitVariant(client.planId).variant !== '00';
     return people
       .filter(isCovered)
       .map((each) => change(each, { needsCoverage: false, ...(isOnExchange && { hasOtherPlan: true }) }));

@@ -1,6 +1,7 @@
 /** The columns whose cells are one of a few choices. */
 import { readYesNo } from '../../sheets/cells.ts';
 import { toBase } from './columns.ts';
+import { eligibilities, readEligibility } from './immigration.ts';
 import {
   readCoverage,
   readPayType,
@@ -44,6 +45,7 @@ const choicesByColumn: Readonly<Record<string, ReturnType<typeof toChoices> | un
   waived: toChoices(readWaived, ['Yes', 'No']),
   active: toChoices(readYesNo, ['Yes', 'No']),
   inactive: toChoices(readYesNo, ['Yes', 'No']),
+  creditEligibility: toChoices(readEligibility, eligibilities),
   payType: units,
   payFrequency: units,
 };

@@ -1,6 +1,7 @@
 /** How a file's columns were read, for the user to check and correct. */
 import { ExplainedError } from '../../lib/explained-error.ts';
-import type { SavedCorrections } from './corrections.ts';
+import { type SavedCorrections, toPlain } from './corrections.ts';
+import { meanings } from './vocabulary/headers.ts';
 
 export interface ReviewedValue {
   readonly text: string;
@@ -68,11 +69,20 @@ export const describeLeftOut = ({ row, name, reason }: LeftOut): string =>
 
 /** Returns a line for each column and each corrected value, for a workbook. It quotes no cells of other people. */
 export function listReadings({ layout, columns, corrections }: Review): (readonly [string, string])[] {
+  // Next to the clients who lose their credit, a header such as `Citizenship` would tell why.
+  const hidden = columns.flatMap(({ header, meaning }) =>
+    meaning?.endsWith(meanings.creditEligibility.label) ? toPlain(header) : [],
+  );
+  const isShown = ({ header }: { readonly header: string }) => !hidden.includes(toPlain(header));
   return [
     ...(layout === undefined ? [] : [['Layout', describeLayout(layout)] as const]),
-    ...columns.map((column) => ['Column', `${column.header}: ${describeReading(column)}`] as const),
-    ...corrections.flatMap(({ header, value, meaning }) =>
-      value === undefined ? [] : [['Correction', `${header}: "${value}" is read as "${meaning}"`] as const],
-    ),
+    ...columns
+      .filter(isShown)
+      .map((column) => ['Column', `${column.header}: ${describeReading(column)}`] as const),
+    ...corrections
+      .filter(isShown)
+      .flatMap(({ header, value, meaning }) =>
+        value === undefined ? [] : [['Correction', `${header}: "${value}" is read as "${meaning}"`] as const],
+      ),
   ];
 }

@@ -2,8 +2,10 @@
 import { squash } from '../../sheets/header.ts';
 import { type Cell, textOf } from '../../sheets/row.ts';
 import { findInLayout, type Layout } from '../layouts/layout.ts';
+import { type Purpose, readMeaning, toBase } from './columns.ts';
 import { type Correction, ignore, toPlain } from './corrections.ts';
 import type { Title } from './header-rows.ts';
+import { maskStatuses, toEligibility } from './immigration.ts';
 import { type Hide, namesSecret } from './secrets.ts';
 import { missingValues } from './vocabulary/cells.ts';
 
@@ -27,6 +29,7 @@ export interface WrittenColumn extends Contents {
 }
 
 interface Said {
+  readonly purpose: Purpose;
   readonly corrections: readonly Correction[];
   readonly layout: Layout | undefined;
   readonly hide: Hide;
@@ -59,9 +62,13 @@ export function toWrittenColumn(title: Title, written: readonly Cell[], said: Sa
   const wording = meaning ?? (listed && (listed.meaning ?? ignore)) ?? title.wording;
 
   const isSecret = [header, wording].some(namesSecret);
+  const hasStatuses = toBase(readMeaning(wording) ?? '') === 'creditEligibility';
+  const hideStatus = (text: string) =>
+    hasStatuses ? toEligibility(corrected.get(toPlain(text)) ?? text, header) : maskStatuses(text);
   const cells = written.map((cell) => {
     const text = textOf(cell);
-    const kept = missing.has(text) ? '' : said.hide(text, isSecret);
+    const shown = missing.has(text) ? '' : said.hide(text, isSecret);
+    const kept = said.purpose === 'book' ? hideStatus(shown) : shown;
     return kept === text ? text && cell : kept;
   });
   const contents = toContents(cells, new Map(cells.map(textOf).map((text) => [text, text])));

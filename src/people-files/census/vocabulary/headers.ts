@@ -213,7 +213,7 @@ export const meanings = {
     label: 'credit eligibility',
     headers: `[is] [us] citizen/citizenship [status/type/yn], [citizenship] [or/and] immigration [status/type/category],
       immigration/citizen citizenship/immigration [status], immigrant/legal/residency/visa status, visa type,
-      lawful presence [status], lawfully present, green card [holder], estatus migratorio,
+      lawful presence [status], lawfully present, green card [holder], tps/daca/refugee/asylee, estatus migratorio,
       [tax] aptc/ptc/subsidy/credit eligible/eligibility [yn], eligible for [tax] aptc/ptc/subsidy/credit`,
     for: book,
     reads: 'each',

@@ -27,7 +27,9 @@ function Pages({ query, work: { groups } }: { readonly query: Query; readonly wo
   const letterhead = useAgency();
   useEffect(focusContent, []);
   const chosen = groups.find(({ name }) => query.has('group', name));
-  const all = chosen?.entries ?? groups.flatMap(({ entries }) => entries);
+  const all = (chosen?.entries ?? groups.flatMap(({ entries }) => entries)).filter(
+    ({ row }) => !row.enrolled,
+  );
   const unquoted = all.filter(({ row }) => row.quote === undefined);
   const stacks = inGroups(
     all.filter(({ row }) => row.quote !== undefined),

@@ -90,7 +90,9 @@ export function ClientPage({ client, query, open, work }: Props) {
             hasPaper ? (
               <Proposals of={entries} agency={letterhead.agency} />
             ) : (
-              <h1>This client has no proposal yet.</h1>
+              <h1>
+                {entry?.row.enrolled ? 'This client has enrolled.' : 'This client has no proposal yet.'}
+              </h1>
             )
           }
         </Loaded>

@@ -1,7 +1,8 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { findToday } from '../../../lib/days.ts';
-import { describeClient, findGroup, type GroupName } from '../../../people-files/book/groups.ts';
+import { describeClient, findGroup, type GroupName, needsCall } from '../../../people-files/book/groups.ts';
 import type { Renewed } from '../../../people-files/book/renew-book.ts';
+import { findStatedNetPremium } from '../../../people-files/book/stated.ts';
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
 import { listAges } from '../../messages/language.ts';
 import { toHref } from '../../navigation/location.ts';
@@ -15,6 +16,7 @@ import type { Entry, WorkGroup } from './use-renewals.ts';
 import { findNumber, formatPhone, listContradictions } from './work.ts';
 
 const icons: Readonly<Record<GroupName, IconName>> = {
+  canceled: 'warn',
   'insurer-leaving': 'warn',
   'turning-65': 'calendar',
   'credit-lost': 'up',
@@ -24,6 +26,7 @@ const icons: Readonly<Record<GroupName, IconName>> = {
   'large-change': 'up',
   'no-plan': 'search',
   'no-action': 'check',
+  enrolled: 'check',
 };
 
 /** Rows of a group: next to the other groups, and each time that the broker asks for more. */
@@ -74,9 +77,9 @@ export function ClientTable(props: Props) {
 }
 
 function Rows({ group, open, isWhole, next, lastOpened }: Props & { readonly group: WorkGroup }) {
-  const { name, title, text, entries } = group;
+  const { name, title, text, due, entries } = group;
   const [most, setMost] = useState(manyRows);
-  const limit = isWhole ? most : name === 'no-action' ? 0 : fewRows;
+  const limit = isWhole ? most : needsCall(name) ? fewRows : 0;
   // A row that was reached stays when it is checked, so that the focus is not lost.
   const reached = useRef(new Set([lastOpened])).current.add(next?.client.key);
   const shown = entries.filter(({ client }, at) => at < limit || reached.has(client.key));
@@ -89,7 +92,9 @@ function Rows({ group, open, isWhole, next, lastOpened }: Props & { readonly gro
             <h2>
               <Icon of={icons[name]} /> {title}
             </h2>
-            <span>{text}</span>
+            <span>
+              {text} <b>{due}</b>
+            </span>
             {!isWhole && shown.length < entries.length && (
               <a href={toHref({ group: name })} aria-label={`Show all ${total}: ${title}`}>
                 Show all {total}
@@ -126,7 +131,17 @@ export function Phone({ of: phone }: { readonly of: string }) {
   return number === undefined ? phone : <a href={toPhoneHref(number)}>{formatPhone(phone)}</a>;
 }
 
-function describeNextYear({ conclusion }: Renewed): string {
+/** Where the file contradicts the calculated premium, the file's is shown. */
+function describeThisYear({ client, conclusion }: Renewed): string {
+  if (conclusion === undefined) return '–';
+  const premium = conclusion.before ?? findStatedNetPremium(client.stated);
+  return premium === undefined ? 'Unknown' : toDollars(premium);
+}
+
+function describeNextYear({ client, conclusion, enrolled }: Renewed): string {
+  if (enrolled !== undefined)
+    return enrolled.netPremium === undefined ? 'Enrolled' : toDollars(enrolled.netPremium);
+  if (client.newPolicy?.isCanceled) return 'Canceled';
   if (conclusion === undefined) return '–';
   if (conclusion.isAllMedicare) return 'Medicare';
   if (conclusion.mustChoose) return 'Plan ends';
@@ -161,7 +176,13 @@ function Row({
     <tr class={isDone ? 'done' : undefined} aria-current={isNext || undefined} data-key={key}>
       <td>
         <label>
-          <input type="checkbox" aria-label={`${name} is done`} checked={isDone} onChange={toggle} />
+          <input
+            type="checkbox"
+            aria-label={`${name} is done`}
+            checked={isDone}
+            disabled={findGroup(row) === 'enrolled'}
+            onChange={toggle}
+          />
         </label>
       </td>
       <th scope="row">
@@ -177,12 +198,8 @@ function Row({
         {notes !== '' && <small class="own">{notes}</small>}
       </td>
       <td data-label="Now">
-        {conclusion === undefined
-          ? '–'
-          : conclusion.before === undefined
-            ? 'Unknown'
-            : toDollars(conclusion.before)}
-        {contradiction && <small>File differs</small>}
+        {describeThisYear(row)}
+        {contradiction && <small>Estimate differs</small>}
       </td>
       <td data-label={`In ${planYear}`}>
         <b>{describeNextYear(row)}</b>

@@ -22,7 +22,6 @@ import { listAssumptions, listCautions } from './cautions.ts';
 import { type Case, isBeforeCredit, listPlans, openLetter, type Shown } from './letter.ts';
 import { describeNextStep } from './next-step.ts';
 import type { Entry } from './use-renewals.ts';
-import { listContradictions } from './work.ts';
 
 const findLanguage = ({ client }: Entry): string => chooseLanguage([findContact(client).language]);
 
@@ -42,12 +41,7 @@ export function Proposals({
       {(all) =>
         entries.map((entry, at) => {
           const words = all.find(({ language }) => language === findLanguage(entry));
-          const { request, quote, client } = entry.row;
-          // The client knows what they pay now, so an amount that their file contradicts is left out.
-          const conclusion =
-            entry.row.conclusion && listContradictions(entry.row).length > 0
-              ? { ...entry.row.conclusion, before: undefined }
-              : entry.row.conclusion;
+          const { request, quote, client, conclusion } = entry.row;
           const names = client.members.map(({ name }) => name);
           return (
             words &&

@@ -1,6 +1,6 @@
 /** Quotes the list whenever it opens, and again when a household or the plans change. */
 import { useMemo, useState } from 'preact/hooks';
-import { type Group, listGroups } from '../../../people-files/book/groups.ts';
+import { findGroup, type Group, listAllGroups } from '../../../people-files/book/groups.ts';
 import type { Book } from '../../../people-files/book/read-book.ts';
 import { type Renewals, type Renewed, renewBook } from '../../../people-files/book/renew-book.ts';
 import { type Loading, useLoaded } from '../../api.ts';
@@ -46,7 +46,7 @@ async function renewList(list: ClientList, signal: AbortSignal, onProgress: (don
     return { ...row, problems };
   });
   const keys = new Map(rows.map((row) => [row, saved.get(row.client)?.key]));
-  return { book, keys, groups: listGroups(rows) };
+  return { book, keys, groups: listAllGroups(rows) };
 }
 
 export function useRenewals(list: ClientList): Loading<Work> & { readonly progress: number } {
@@ -71,7 +71,9 @@ export function useRenewals(list: ClientList): Loading<Work> & { readonly progre
     const toEntries = (rows: readonly Renewed[]) =>
       rows.flatMap((row) => {
         const client = clients.get(quoted.keys.get(row));
-        return client ? { client, row, isDone: client.doneFor === list.planYear } : [];
+        return client
+          ? { client, row, isDone: client.doneFor === list.planYear || findGroup(row) === 'enrolled' }
+          : [];
       });
     const groups = quoted.groups.map(({ rows, ...group }) => ({ ...group, entries: toEntries(rows) }));
     return { book: quoted.book, groups, entries: toEntries([...quoted.keys.keys()]) };

@@ -4,6 +4,7 @@ import { findToday } from '../../../lib/days.ts';
 import type { Renewals } from '../../../people-files/book/renew-book.ts';
 import { listNotes, listWarnings, toRenewalSheets } from '../../../people-files/book/report.ts';
 import { findEnrollment } from '../../../plan/enrollment/enrollment.ts';
+import type { Day } from '../../../plan/enrollment/periods.ts';
 import type { Query } from '../../address/query.ts';
 import { toHref } from '../../navigation/location.ts';
 import { Band, type Headline } from '../../ui/band.tsx';
@@ -27,7 +28,7 @@ import {
 } from '../clients/list-notes.tsx';
 import type { OpenList } from '../clients/use-list.ts';
 import { ClientTable } from './client-table.tsx';
-import type { useRenewals, Work } from './use-renewals.ts';
+import type { Entry, useRenewals, Work } from './use-renewals.ts';
 import { findNext, isFound, listCalls } from './work.ts';
 
 interface Props {
@@ -40,26 +41,45 @@ interface Props {
   readonly lastOpened: number | undefined;
 }
 
-function describeDeadlines({ book: { planYear }, entries }: Work): string {
+function describeDaysLeft(deadline: Day): string {
+  const days = Math.round((Date.parse(deadline) - Date.parse(findToday())) / 86_400_000);
+  return days === 0 ? 'That is today.' : `${count(days, 'day')} left.`;
+}
+
+/** @param calls those that are not done */
+function describeDeadlines({ book: { planYear }, entries }: Work, calls: readonly Entry[]): string {
   const states = [...new Set(entries.flatMap(({ row }) => row.quote?.state ?? []))];
   const [text = '', other] = new Set(states.map((state) => describeDeadline({ state, planYear })));
-  if (other !== undefined) return 'Deadlines differ by state, and each proposal has its own.';
   const enrollment = findEnrollment(states[0] ?? '', planYear, new Date());
-  if (text === '' || enrollment.status !== 'open') return text;
-  return `${text} ${enrollment.daysLeft === 0 ? 'That is today' : `${count(enrollment.daysLeft, 'day')} left`}.`;
+  const usual = other === undefined && enrollment.status === 'open' ? enrollment.deadline : undefined;
+  const deadlines = calls.flatMap(({ row }) => row.deadline ?? []).sort();
+  const [first] = deadlines;
+  if (first !== undefined && enrollment.status !== 'not-begun' && (usual === undefined || first < usual)) {
+    const clients = count(deadlines.filter((day) => day === first).length, 'client');
+    return `The first deadline is ${toDayName(first)}, for ${clients}. ${describeDaysLeft(first)}`;
+  }
+  if (other !== undefined) return 'Deadlines differ by state, and each proposal has its own.';
+  return text === '' || usual === undefined ? text : `${text} ${describeDaysLeft(usual)}`;
 }
 
 function conclude(work: Work): Headline {
   const calls = listCalls(work.groups, null);
-  const done = calls.filter(({ isDone }) => isDone).length;
-  const left = calls.length - done;
+  const waiting = calls.filter(({ isDone }) => !isDone);
+  const [left, done] = [waiting.length, calls.length - waiting.length];
+  const { length: enrolled = 0 } = work.groups.find(({ name }) => name === 'enrolled')?.entries ?? {};
   const progress =
     done > 0 &&
     `${done.toLocaleString('en-US')} of ${calls.length.toLocaleString('en-US')} ${done === 1 ? 'is' : 'are'} done.`;
   const need = `${count(left, 'client')}${done > 0 ? ' still' : ''} ${left === 1 ? 'needs' : 'need'} a call.`;
   return {
     title: left > 0 ? need : done > 0 ? 'All calls are done.' : 'No client needs a call.',
-    text: [progress, describeDeadlines(work)].filter(Boolean).join(' '),
+    text: [
+      progress,
+      enrolled > 0 && `${count(enrolled, 'client has', 'clients have')} enrolled.`,
+      describeDeadlines(work, waiting),
+    ]
+      .filter(Boolean)
+      .join(' '),
   };
 }
 

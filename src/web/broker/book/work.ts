@@ -1,4 +1,5 @@
 /** Which clients a broker works on, and in which order. */
+import { needsCall } from '../../../people-files/book/groups.ts';
 import type { Renewed } from '../../../people-files/book/renew-book.ts';
 import { compareStated } from '../../../people-files/book/stated.ts';
 import { toWords } from '../../../plan/care/benefits.ts';
@@ -32,7 +33,7 @@ export const listContradictions = ({ client, quote }: Renewed): string[] =>
 /** Returns the clients of one group, or without one all who need a call. */
 export function listCalls(groups: readonly WorkGroup[], chosen: string | null): Entry[] {
   const own = groups.find(({ name }) => name === chosen);
-  return [...(own?.entries ?? groups.flatMap(({ name, entries }) => (name === 'no-action' ? [] : entries)))];
+  return [...(own?.entries ?? groups.flatMap(({ name, entries }) => (needsCall(name) ? entries : [])))];
 }
 
 /** Returns the first client after this one who is not done. After the last, it goes on with those who were skipped. */

@@ -1,0 +1,88 @@
+import { expect, test } from 'bun:test';
+import { readBook } from './read-book.ts';
+
+const [a, b] = ['12345TX0010001', '12345TX0010002'];
+const header = 'Client,DOB,ZIP,Income,Plan,Effective Date,Status,Term Date,Product,Net Premium,Spouse DOB';
+const al = 'Al Ash,6/1/1986,77004,50000';
+const current = `${al},${a},1/1/2026,Active`;
+const read = (...lines) => readBook(new File([lines.join('\n')], 'b.csv'), 2027);
+
+/** Each client's current plan, and the new one. */
+const summarize = ({ clients }) =>
+  clients.map(({ planId, newPolicy }) => [planId, newPolicy?.isCanceled ? 'canceled' : newPolicy?.planId]);
+
+test('a client has the new policy next to the current one', async () => {
+  const book = await read(
+    header,
+    current,
+    `"ASH, Al J.",06/01/1986,77004,52000,${b},1/1/2027,Active,,,$46.10`,
+  );
+  expect(book.clients).toMatchObject([
+    { row: 2, planId: a, newPolicy: { isCanceled: false, planId: b, start: '2027-01-01', netPremium: 46.1 } },
+  ]);
+  expect(book.leftOut).toEqual([]);
+});
+
+test.each([
+  ['canceled', [current, `${al},${b},1/1/2027,Cancelled`], [[a, 'canceled']]],
+  ['ended on its first day', [current, `${al},${b},1/1/2027,Active,1/1/2027`], [[a, 'canceled']]],
+  ['dental', [current, `${al},${b},1/1/2027,Active,,Dental`], [[a, undefined]]],
+  [
+    'chosen after a canceled one',
+    [`${al},${a},1/1/2027,Cancelled`, current, `${al},${b},1/1/2027,Active`],
+    [[a, b]],
+  ],
+  ['the only row', [`${al},${b},1/1/2027,Active`], [['', b]]],
+  ['the only row, and canceled', [`${al},${b},1/1/2027,Cancelled`], [['', 'canceled']]],
+  ['after one that ended', [`${al},${a},1/1/2026,Terminated`, `${al},${b},1/1/2027,Active`], [['', b]]],
+  [
+    'held by the spouse',
+    [`${current},,,,2/2/1988`, `Bea Ash,2/2/1988,77004,50000,${b},1/1/2027,Active,,,,6/1/1986`],
+    [[a, b]],
+  ],
+  [
+    'that of a namesake elsewhere',
+    [current, `Al Ash,6/1/1986,75204,30000,${b},1/1/2027,Active`],
+    [
+      [a, undefined],
+      ['', b],
+    ],
+  ],
+  [
+    'that of a twin',
+    [current, `Ed Ash,6/1/1986,77004,30000,${b},1/1/2027,Active`],
+    [
+      [a, undefined],
+      ['', b],
+    ],
+  ],
+])('a new policy that is %s', async (_, rows, clients) => {
+  expect(summarize(await read(header, ...rows))).toEqual(clients);
+});
+
+test('a new policy with an unknown status does not count, and gets a remark', async () => {
+  const { clients } = await read(header, current, `${al},${b},1/1/2027,Quoted`);
+  expect(clients).toMatchObject([{ remarks: [expect.stringContaining('Status is "Quoted"')] }]);
+  expect(clients[0].newPolicy).toBeUndefined();
+});
+
+test('with a row for each person, whoever is not on the new policy is counted', async () => {
+  const toRows = (plan, year) => [`7,${al},${plan},${year},Self`, `7,Cy Ash,6/1/2017,,,,,Child`];
+  const { clients } = await read(
+    'Family ID,Client,DOB,ZIP,Income,Plan,Plan Year,Relationship',
+    ...toRows(a, 2026),
+    '7,Bea Ash,2/2/1988,,,,,Spouse',
+    ...toRows(b, 2027),
+  );
+  expect(clients).toMatchObject([{ members: { length: 3 }, newPolicy: { planId: b, missingPeople: 1 } }]);
+});
+
+test('a spouse who has enrolled in another plan still shares the credit', async () => {
+  const { clients } = await read(
+    'Family ID,Client,DOB,ZIP,Income,Plan,Plan Year',
+    `7,${al},${a},2026`,
+    `7,Bea Ash,2/2/1988,77004,50000,${b},2027`,
+  );
+  expect(clients[0].newPolicy).toBeUndefined();
+  expect(clients[0].household.people[1]).toEqual({ age: 38, needsCoverage: false, hasOtherPlan: true });
+});

@@ -1,0 +1,36 @@
+/** A client's policy for the new year, in words. */
+import { count } from '../../lib/count.ts';
+import { toLongDay } from '../../lib/days.ts';
+import { toDollars } from '../../plan/care/cost-sharing.ts';
+import { splitName } from '../../plan/plan-name.ts';
+import type { Lines } from '../../plan/renewal/conclusion-words.ts';
+import type { NewPolicy } from './client.ts';
+
+function namePolicy({ planName, planId, insurer = '' }: NewPolicy): string {
+  const name = planName ? splitName(planName)[0] : planId || 'a plan';
+  const [brand = ''] = insurer.toLowerCase().split(' ');
+  return name.toLowerCase().includes(brand) ? name : `${name} from ${insurer}`;
+}
+
+export function describeEnrolled(policy: NewPolicy): Lines {
+  const { start, netPremium, missingPeople } = policy;
+  const terms = [
+    netPremium !== undefined && `${toDollars(netPremium)} a month`,
+    start !== undefined && `from ${toLongDay(start)}`,
+  ].filter(Boolean);
+  const gap = start !== undefined && !start.endsWith('-01-01') && 'Check their coverage until then.';
+  const missing =
+    missingPeople &&
+    `${count(missingPeople, 'person on the current plan is', 'people on the current plan are')} not on it.`;
+  return {
+    title: `Enrolled in ${namePolicy(policy)}.`,
+    text: [terms.length > 0 && `${terms.join(', ').replace(/^f/, 'F')}.`, gap, missing]
+      .filter(Boolean)
+      .join(' '),
+  };
+}
+
+export const describeCanceled = (policy: NewPolicy): Lines => ({
+  title: 'Enroll them again, or find out where they went.',
+  text: `Their enrollment in ${namePolicy(policy)} was canceled.`,
+});
