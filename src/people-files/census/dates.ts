@@ -60,7 +60,7 @@ function findOrders(texts: readonly string[], header: string): readonly Notation
   return texts.some((text) => /^\d\d?\.\d\d?\./.test(text)) ? both : [order];
 }
 
-const findAge = (born: string, day: string): number =>
+export const findAge = (born: string, day: string): number =>
   Number(day.slice(0, 4)) - Number(born.slice(0, 4)) - (day.slice(5) < born.slice(5) ? 1 : 0);
 
 /** Splits a household's dates of birth, but not `March 5, 1985` or `31121,0`. */

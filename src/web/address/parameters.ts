@@ -76,7 +76,7 @@ export const parameters = {
   serviceDeductibleMax: choice,
   cursor: choice,
 
-  // A broker's list. A client is a number, which says nothing without that browser's storage.
+  // A broker's list. A client's ID says nothing without that browser's storage.
   client: choice,
   group: choice,
   // Private, and left out even of a link that includes the income.

@@ -2,8 +2,8 @@ import { describeProblem } from '../../../lib/describe-problem.ts';
 import { fetchWithRetries } from '../../../lib/fetch-with-retries.ts';
 import type { AskQuote } from '../../../people-files/book/renew-book.ts';
 import { client, take } from '../../api.ts';
-import { readEdition } from '../../edition.ts';
 import { isPublished } from '../../session.ts';
+import { createQuoteMemory } from './remember-quotes.ts';
 
 /** A book has a request for each client, so it waits as long as a busy server asks for. */
 async function fetchPatiently(request: Request): Promise<Response> {
@@ -22,24 +22,10 @@ async function fetchPatiently(request: Request): Promise<Response> {
   });
 }
 
-/** A server's plans can change without notice, so its answers are not used for longer than this. */
-const maxAgeMs = 600_000;
-
-let remembered:
-  | { edition: number; since: number; answers: Map<string, Awaited<ReturnType<AskQuote>>> }
-  | undefined;
-
-/** A change of one client, or a visit to the plan finder, must not quote the whole book again. */
-function openAnswers() {
-  const [edition, now] = [readEdition(), Date.now()];
-  if (remembered?.edition !== edition || now - remembered.since > maxAgeMs)
-    remembered = { edition, since: now, answers: new Map() };
-  return remembered.answers;
-}
+const remember = createQuoteMemory();
 
 export function createAsker(signal: AbortSignal): AskQuote {
-  const answers = openAnswers();
-  const ask: AskQuote = async (body) => {
+  const ask = remember(async (body) => {
     const answer = await client.POST('/v1/quotes', {
       body,
       signal,
@@ -49,12 +35,9 @@ export function createAsker(signal: AbortSignal): AskQuote {
     return status === 422 || status === 400
       ? { refusal: describeProblem(answer.error, status) }
       : await take(Promise.resolve(answer));
-  };
+  });
   return async (body) => {
     signal.throwIfAborted();
-    const key = JSON.stringify(body);
-    const answer = answers.get(key) ?? (await ask(body));
-    answers.set(key, answer);
-    return answer;
+    return await ask(body);
   };
 }

@@ -1,16 +1,17 @@
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, ComponentProps } from 'preact';
 import { useState } from 'preact/hooks';
 import { hasPlace, type Query } from '../../address/query.ts';
 import { Band } from '../../ui/band.tsx';
 import { Note } from '../../ui/note.tsx';
 import { useTitle } from '../../ui/parts.tsx';
+import { findClient } from '../clients/household.ts';
 import { ImportForm, useImport } from '../clients/import-form.tsx';
 import { EarlierClients, Forget, StorageFault } from '../clients/list-notes.tsx';
 import { SaveForm } from '../clients/save-form.tsx';
 import { type OpenList, useList } from '../clients/use-list.ts';
 import { AllProposals } from './all-proposals.tsx';
 import { ClientPage } from './client-page.tsx';
-import { useRenewals } from './use-renewals.ts';
+import { useRenewal, useRenewals } from './use-renewals.ts';
 import { WorkList } from './work-list.tsx';
 
 /** A broker's clients. The title and the address have no name, because the browser's history keeps both. */
@@ -24,7 +25,7 @@ export function BookView(props: {
   const open = useList();
   const importing = useImport(open);
   const [status, setStatus] = useState('');
-  if (hasPlace(query)) return <SaveForm query={query} open={open} onSaved={setStatus} download={download} />;
+  if (hasPlace(query)) return <Save query={query} open={open} onSaved={setStatus} download={download} />;
   if (open.list.clients.length > 0)
     return <Book query={query} open={open} importing={importing} status={status} />;
   return (
@@ -47,6 +48,11 @@ export function BookView(props: {
   );
 }
 
+function Save(props: Omit<ComponentProps<typeof SaveForm>, 'openedPlan'>) {
+  const { entry } = useRenewal(props.open.list, findClient(props.open.list, props.query));
+  return <SaveForm {...props} openedPlan={entry?.row.request?.currentPlan} />;
+}
+
 function Book(props: {
   readonly query: Query;
   readonly open: OpenList;
@@ -55,11 +61,11 @@ function Book(props: {
 }) {
   const { query, open } = props;
   const work = useRenewals(open.list);
-  const client = open.list.clients.find(({ key }) => query.has('client', `${key}`));
+  const client = findClient(open.list, query);
   const [lastOpened, setLastOpened] = useState<number>();
   if (client !== undefined) {
     if (lastOpened !== client.key) setLastOpened(client.key);
-    return <ClientPage key={client.key} client={client} query={query} open={open} work={work.value} />;
+    return <ClientPage key={client.id} client={client} query={query} open={open} work={work.value} />;
   }
   if (query.has('client', 'all')) return <AllProposals query={query} work={work} />;
   return <WorkList {...props} work={work} lastOpened={lastOpened} />;

@@ -1,4 +1,4 @@
-import { useEffect, useMemo } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { findToday } from '../../../lib/days.ts';
 import { describeClient } from '../../../people-files/book/groups.ts';
 import type { Renewed } from '../../../people-files/book/renew-book.ts';
@@ -16,13 +16,14 @@ import { useAgency } from '../../ui/print/agency.ts';
 import { AgencyForm } from '../../ui/print/agency-form.tsx';
 import { NameField } from '../../ui/print/name-field.tsx';
 import { changeClient, removeClients } from '../clients/changes.ts';
-import { findContact, findQuery, findYear, nameClient } from '../clients/household.ts';
+import { findContact, findQuery, findYear, listEdits, nameClient } from '../clients/household.ts';
 import type { SavedClient } from '../clients/list.ts';
 import { Action, StorageFault } from '../clients/list-notes.tsx';
 import type { OpenList } from '../clients/use-list.ts';
 import { Phone } from './client-table.tsx';
+import { CorrectionForm } from './correction-form.tsx';
 import { Proposals } from './proposal.tsx';
-import { useRenewals, type Work } from './use-renewals.ts';
+import { useRenewal, type Work } from './use-renewals.ts';
 import { findNext, listCalls } from './work.ts';
 
 interface Props {
@@ -37,9 +38,8 @@ interface Props {
 export function ClientPage({ client, query, open, work }: Props) {
   const { key } = client;
   const { planYear } = open.list;
-  // After a reload, this client does not wait for all the others.
-  const own = useRenewals(useMemo(() => ({ ...open.list, clients: [client] }), [open.list]));
-  const [entry] = own.value?.entries ?? [];
+  const { loading, entry } = useRenewal(open.list, client);
+  const [wantsForm, setWantsForm] = useState(false);
   const letterhead = useAgency();
   useEffect(focusContent, []);
   const change = (changes: Partial<SavedClient>) => open.change((list) => changeClient(list, key, changes));
@@ -47,9 +47,11 @@ export function ClientPage({ client, query, open, work }: Props) {
   const next = work && findNext(listCalls(work.groups, query.get('group')), key);
   const finish = () => {
     change({ doneFor: planYear });
-    navigate(toHref({ client: `${next?.client.key ?? ''}` }));
+    navigate(toHref({ client: next?.client.id ?? '' }));
   };
   const hasPaper = entry?.row.quote !== undefined;
+  const hasProblems = Boolean(entry?.row.problems.length);
+  const showsForm = wantsForm || hasProblems;
   return (
     <div class="client">
       <div class="row screen">
@@ -85,20 +87,33 @@ export function ClientPage({ client, query, open, work }: Props) {
       </div>
       <StorageFault open={open} />
       <div class="sheets">
-        <Loaded of={own}>
-          {({ entries }) =>
-            hasPaper ? (
-              <Proposals of={entries} agency={letterhead.agency} />
-            ) : (
-              <h1>
-                {entry?.row.enrolled ? 'This client has enrolled.' : 'This client has no proposal yet.'}
-              </h1>
-            )
-          }
+        {entry && !hasPaper && (
+          <h1>{entry.row.enrolled ? 'This client has enrolled.' : 'This client has no proposal yet.'}</h1>
+        )}
+        {entry && showsForm && (
+          <CorrectionForm
+            client={client}
+            open={open}
+            problems={entry.row.problems}
+            onClose={() => {
+              setWantsForm(false);
+              focusContent();
+            }}
+          />
+        )}
+        <Loaded of={loading}>
+          {({ entries }) => hasPaper && <Proposals of={entries} agency={letterhead.agency} />}
         </Loaded>
       </div>
       <aside class="screen" aria-label="Only for you">
-        {entry && <Advice client={client} row={entry.row} planYear={planYear} />}
+        {entry && !hasProblems && <Advice client={client} row={entry.row} planYear={planYear} />}
+        {client.isMissing && <small>This client is no longer in your export.</small>}
+        <Edits client={client} planYear={planYear} />
+        {entry && !showsForm && (
+          <button type="button" onClick={() => setWantsForm(true)}>
+            Correct the household
+          </button>
+        )}
         {hasPaper && <AgencyForm of={letterhead} />}
         <NameField
           id="phone"
@@ -135,7 +150,6 @@ function Advice({
   const year = findYear(client);
 
   const remarks = [
-    client.isMissing && 'This client is no longer in your export.',
     year !== planYear &&
       `The income is from ${year}, and the ages are counted from then. Update the list to renew their plan.`,
     ...(row.quote ? listRemarks(row).filter((remark) => !text.includes(remark)) : []),
@@ -145,6 +159,21 @@ function Advice({
       <h2>{title}</h2>
       <p>{text}</p>
       {remarks.map((remark) => remark && <small key={remark}>{remark}</small>)}
+    </section>
+  );
+}
+
+function Edits({ client, planYear }: { readonly client: SavedClient; readonly planYear: number }) {
+  const edits = listEdits(client, planYear);
+  if (edits.length === 0) return null;
+  return (
+    <section>
+      <h2>Your changes</h2>
+      {edits.map(({ topic, own, file }) => (
+        <small key={topic}>
+          {topic.charAt(0).toUpperCase() + topic.slice(1)}: <b>{own}</b> (in the file: {file})
+        </small>
+      ))}
     </section>
   );
 }
@@ -166,13 +195,15 @@ function Actions({
     open.change((list) => removeClients(list, (each) => each.key === key));
     navigate(toHref({ client: '' }), 'replaceState');
   };
-  const opened = { client: `${key}`, clientName: client.name };
+  const opened = { client: client.id, clientName: nameClient(client) };
   const revert = () =>
-    confirm('Discard the household that you saved, with its care and drugs?') &&
+    confirm('Discard your changes to this household, with its care and drugs?') &&
     open.change((list) => changeClient(list, key, { saved: undefined }));
   return (
     <div class="list-tools">
-      <a href={toHref({ ...found, ...opened }, saved || listed?.query ? query : parseQuery())}>
+      <a
+        href={toHref({ ...found, ...opened }, saved || listed?.problems.length === 0 ? query : parseQuery())}
+      >
         Open in the plan finder
       </a>
       {saved && year !== open.list.planYear && (

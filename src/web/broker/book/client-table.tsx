@@ -160,7 +160,7 @@ function Row({
   const { client, row, isDone } = entry;
   const { key, isMissing } = client;
   const { planYear } = open.list;
-  const [name, href] = [nameClient(client), toHref({ client: `${key}` })];
+  const [name, href] = [nameClient(client), toHref({ client: client.id })];
   const { phone, language, notes } = findContact(client);
   const ages = row.client.household?.people.map(({ age }) => age);
   const { title, text: whole } = describeClient(row, findToday());

@@ -56,7 +56,7 @@ export function useRenewals(list: ClientList): Loading<Work> & { readonly progre
       JSON.stringify([
         list.planYear,
         list.remarks,
-        list.clients.map(({ key, name, listed, saved }) => [key, name, listed, saved]),
+        list.clients.map(({ key, name, ownName, listed, saved }) => [key, name, ownName, listed, saved]),
       ]),
     [list],
   );
@@ -79,4 +79,10 @@ export function useRenewals(list: ClientList): Loading<Work> & { readonly progre
     return { book: quoted.book, groups, entries: toEntries([...quoted.keys.keys()]) };
   }, [quoted, list]);
   return { ...loading, value, progress };
+}
+
+/** Quotes one client, who then doesn't wait for all the others after a reload. */
+export function useRenewal(list: ClientList, client: SavedClient | undefined) {
+  const loading = useRenewals(useMemo(() => ({ ...list, clients: client ? [client] : [] }), [list, client]));
+  return { loading, entry: loading.value?.entries[0] };
 }

@@ -129,7 +129,7 @@ export function WorkList(props: Props) {
             </Link>
           )}
           {next && (
-            <Link class={importing.isOpen ? 'button' : 'button go'} to={{ client: `${next.client.key}` }}>
+            <Link class={importing.isOpen ? 'button' : 'button go'} to={{ client: next.client.id }}>
               <span>Next client: {nameClient(next.client)}</span> <Icon of="right" />
             </Link>
           )}

@@ -41,6 +41,8 @@ test('the same export changes nothing, even with clients who have no name', asyn
 
 test.each([
   ['the name written another way', row('PENA, Pat', '3/4/1970', '', `77009,21000,${plan}`), true],
+  ['a move and a new number', row('Pat Peña', '3/4/1970', '2145550100', `75204,38000,${plan}`), true],
+  ['a namesake who was born a day later', row('Pat Peña', '3/5/1970', '7135550100'), false],
   ['a new name', row('Pat Ruiz', '3/4/1970', '(713) 555-0100'), true],
   ['a child of the same name and phone', row('Pat Peña', '3/4/1999', '7135550100'), false],
   ['a spouse with the same phone', row('Jo Peña', '7/8/1971', '7135550100'), false],
@@ -61,6 +63,21 @@ test('a client who could be either of two namesakes gets the work of neither', a
   });
 });
 
+test.each([
+  ['DOB', '3/4/1966', '3/4/1967', '1/2/1980'],
+  ['Age', '60', '31', '46'],
+])(
+  'namesakes keep their own work when IDs count rows, and %s tells them apart',
+  async (column, one, other, third) => {
+    const header = `ID,Client,${column},ZIP,Income,Current plan`;
+    const number = (...rows: string[]) => rows.map((row, at) => `${at + 1},${row},${30 + at}000,${plan}`);
+    const { list } = await importRows(empty, number(`Al,${one},77004`, `Al,${other},77009`), header);
+    const newer = number(`Bo,${third},77036`, `Al,${one},77081`, `Al,${other},75204`);
+    const { clients } = (await importRows(list, newer, header)).list;
+    expect(clients.map(({ listed }) => listed.id)).toEqual(['2', '3', '1']);
+  },
+);
+
 test('an ID that only counts rows does not hand one client’s work to another', async () => {
   const header = 'Household ID,Client,Age,ZIP,Income,Current plan';
   const { list } = await importRows(empty, [`1,Al,40,77004,38000,${plan}`], header);
@@ -77,7 +94,7 @@ test.each([
   expect([list.clients.length, household.income, planId]).toEqual([length, 45_000, length === 1 ? plan : '']);
 });
 
-test('a copy adds clients and notes, replaces nothing, and changes nothing the second time', () => {
+test('a copy adds clients and notes, and changes nothing the second time', () => {
   const own = saveHousehold(
     changeClient(first, 1, { notes: 'Mine' }),
     undefined,
@@ -93,4 +110,14 @@ test('a copy adds clients and notes, replaces nothing, and changes nothing the s
     { ...copy.clients[2], key: 4 },
   ]);
   expect(addList(both, copy)).toEqual(both);
+});
+
+test.each([
+  ['Call', 'Call on Monday', 'Call on Monday'],
+  ['Call on Monday', 'Call', 'Call on Monday'],
+  ['Call\nWants Gold', 'Call\nEnrolled', 'Call\nWants Gold\nEnrolled'],
+  ['Call', undefined, 'Call'],
+])('the notes %j and those of a copy, %j, become %j', (own, copy, both) => {
+  const withNotes = (notes) => changeClient(first, 1, { notes });
+  expect(addList(withNotes(own), withNotes(copy)).clients[0].notes).toBe(both);
 });

@@ -1,10 +1,12 @@
 /** What can happen to the list. Each change returns a new one. */
 import type { Book } from '../../../people-files/book/read-book.ts';
 import { describeLeftOut } from '../../../people-files/census/review.ts';
-import { parseQuery } from '../../address/query.ts';
-import { toListed } from './household.ts';
-import type { ClientList, Listed, Saved, SavedClient } from './list.ts';
+import { listDifferences } from './differences.ts';
+import { listConflicts, nameClient, toListed } from './household.ts';
+import { toId } from './id.ts';
+import type { ClientList, Conflict, Listed, Saved, SavedClient } from './list.ts';
 import { matchClients, toPlainName } from './match.ts';
+import { combine, rebase, toNextVersion } from './saved.ts';
 
 export const changeClient = (list: ClientList, key: number, changes: Partial<SavedClient>): ClientList => ({
   ...list,
@@ -21,114 +23,139 @@ export const keepMissing = (list: ClientList): ClientList => ({
   clients: list.clients.map(({ isMissing, ...client }) => client),
 });
 
+/** A client from a copy keeps their ID. One with an empty ID is new. */
 function addClients(list: ClientList, added: readonly Omit<SavedClient, 'key'>[]): ClientList {
-  const clients = added.map((client, at) => ({ ...client, key: list.lastKey + 1 + at }));
+  const clients = added.map((client, at) => {
+    const key = list.lastKey + 1 + at;
+    return { ...client, key, id: client.id || toId(list.clients.at(-1)?.id, key, client) };
+  });
   return { ...list, lastKey: list.lastKey + added.length, clients: [...list.clients, ...clients] };
 }
 
 export const findNamesakes = ({ clients }: ClientList, name: string): SavedClient[] =>
-  clients.filter((client) => toPlainName(client.name) === toPlainName(name));
+  clients.filter((client) => toPlainName(nameClient(client)) === toPlainName(name));
 
 /** Without a key, or if another tab has deleted that client, it adds one. */
 export function saveHousehold(
   list: ClientList,
   key: number | undefined,
   name: string,
-  saved: Saved,
+  household: Saved,
 ): ClientList {
   const known = list.clients.find((client) => client.key === key);
-  return known ? changeClient(list, known.key, { saved }) : addClients(list, [{ name, saved }]);
+  const saved = toNextVersion(known ?? {}, household);
+  return known ? changeClient(list, known.key, { saved }) : addClients(list, [{ id: '', name, saved }]);
 }
 
-/** What an export does to the list. */
+interface Changed {
+  readonly client: SavedClient;
+  readonly facts: readonly string[];
+  /** What the file says differently, although the broker has changed it, too. The broker's change stays. */
+  readonly conflicts: readonly Conflict[];
+}
+
+/** What an export or a copy does to the list. */
 export interface Update {
   readonly list: ClientList;
   readonly added: readonly SavedClient[];
-  readonly changed: readonly { readonly client: SavedClient; readonly facts: readonly string[] }[];
+  readonly changed: readonly Changed[];
   readonly missing: readonly SavedClient[];
 }
 
-const incomeNames = ['income', 'previousIncome'];
-const placeNames = ['zipCode', 'county'];
-
-function describeListed({ query, planId, phone, language, notes, problems }: Listed) {
-  const pick = (test: (name: string) => boolean) =>
-    `${[...parseQuery(query)].filter(([name]) => test(name))}`;
-  return {
-    plan: planId,
-    income: pick((name) => incomeNames.includes(name)),
-    address: pick((name) => placeNames.includes(name)),
-    household: pick((name) => ![...incomeNames, ...placeNames].includes(name)),
-    phone,
-    language,
-    notes,
-    problems: problems.length > 0,
-  };
-}
-
-function listChangedFacts(old: SavedClient, name: string, listed: Listed): string[] {
-  if (old.listed === undefined) return ['now in the file'];
-  const before: Record<string, unknown> = { name: old.name, ...describeListed(old.listed) };
-  const facts = Object.entries({ name, ...describeListed(listed) });
-  return facts.filter(([fact, value]) => before[fact] !== value).map(([fact]) => fact);
-}
-
-/** Takes in an export. It removes nobody, and keeps what is done, the broker's notes and the households that they saved. */
-export function importBook(list: ClientList, book: Book, today: string): Update {
-  const arriving = book.clients.map((client) => ({
-    key: 0,
-    name: client.name,
-    listed: toListed(client, book),
-  }));
+/** @param update returns a known client as they are afterward, given the one that arrives for them */
+function updateList(
+  list: ClientList,
+  arriving: readonly SavedClient[],
+  update: (known: SavedClient, found: SavedClient | undefined) => Pick<Changed, 'client' | 'conflicts'>,
+): Update {
   const matches = matchClients(list.clients, arriving);
-  const byKnown = new Map(arriving.map((each) => [matches.get(each), each]));
-  const changed: Update['changed'][number][] = [];
-  const clients = list.clients.map((old) => {
-    const found = byKnown.get(old);
-    if (found === undefined) return old.listed ? { ...old, isMissing: true } : old;
-    const client = { ...old, name: found.name, listed: found.listed, isMissing: undefined };
-    const facts = listChangedFacts(old, found.name, found.listed);
-    if (facts.length > 0) changed.push({ client, facts });
-    return client;
+  const byKnown = new Map([...matches].map(([found, known]) => [known, found]));
+  const known = list.clients.map((old) => {
+    const { client, conflicts } = update(old, byKnown.get(old));
+    const seen = listConflicts(old, list.planYear);
+    const isNew = (conflict: Conflict) => !seen.includes(conflict);
+    return {
+      client,
+      facts: byKnown.has(old) ? listDifferences(old, client, list.planYear) : [],
+      conflicts: [...new Set([...conflicts, ...listConflicts(client, list.planYear).filter(isNew)])],
+    };
   });
-  const remarks = [...book.notes, ...book.leftOut.map((each) => `Left out: ${describeLeftOut(each)}`)];
+  const clients = known.map(({ client }) => client);
   const updated = addClients(
-    { ...list, planYear: book.planYear, importedOn: today, remarks, clients },
+    { ...list, clients },
     arriving.filter((each) => !matches.has(each)),
   );
   return {
     list: updated,
     added: updated.clients.slice(clients.length),
-    changed,
+    changed: known.filter(({ facts, conflicts }) => facts.length + conflicts.length > 0),
     missing: clients.filter(({ isMissing }) => isMissing),
   };
 }
 
-/** Adds the clients of another list. One that both have gets what only the other knows; nothing is replaced. */
-export function addList(list: ClientList, other: ClientList): ClientList {
-  if (list.clients.length === 0)
-    return addClients({ ...other, lastKey: list.lastKey, clients: [] }, other.clients);
-  // Two households that were saved under one name both stay.
-  const pairs = [...matchClients(list.clients, other.clients)].filter(
-    ([{ saved }, known]) => !saved || !known.saved || saved.query === known.saved.query,
-  );
-  const [matched, byKnown] = [new Map(pairs), new Map(pairs.map(([copy, known]) => [known, copy]))];
-  const clients = list.clients.map((own) => {
-    const copy = byKnown.get(own);
-    if (copy === undefined) return own;
-    const notes = [own.notes, own.notes?.includes(copy.notes ?? '') ? undefined : copy.notes];
-    return {
-      ...own,
-      listed: own.listed ?? copy.listed,
-      saved: own.saved ?? copy.saved,
-      phone: own.phone || copy.phone,
-      language: own.language ?? copy.language,
-      notes: notes.filter(Boolean).join('\n') || undefined,
-      doneFor: Math.max(own.doneFor ?? 0, copy.doneFor ?? 0) || undefined,
-    };
-  });
-  return addClients(
-    { ...list, clients },
-    other.clients.filter((client) => !matched.has(client)),
+/** Takes in an export. It removes nobody, and keeps what is done, the broker's notes, and their changes. */
+export function importBook(list: ClientList, book: Book, today: string): Update {
+  const arriving = book.clients.map((client) => ({
+    key: 0,
+    id: '',
+    name: client.name,
+    listed: { ...toListed(client, book), importedOn: today, revision: 0 },
+  }));
+  const remarks = [...book.notes, ...book.leftOut.map((each) => `Left out: ${describeLeftOut(each)}`)];
+  return updateList(
+    { ...list, planYear: book.planYear, importedOn: today, remarks },
+    arriving,
+    (old, found) => {
+      if (!found?.listed) return { client: old.listed ? { ...old, isMissing: true } : old, conflicts: [] };
+      const listed = { ...found.listed, revision: (old.listed?.revision ?? 0) + 1 };
+      const client = { ...old, name: found.name, listed, saved: rebase(old, listed), isMissing: undefined };
+      return { client, conflicts: [] };
+    },
   );
 }
+
+/** Positive if the first is from a later export. */
+const compareExports = (one: Listed | undefined, other: Listed | undefined): number =>
+  (one?.planYear ?? 0) - (other?.planYear ?? 0) ||
+  (one?.importedOn ?? '').localeCompare(other?.importedOn ?? '') ||
+  (one?.revision ?? 0) - (other?.revision ?? 0);
+
+/** Keeps every line of both, and none twice. */
+function joinNotes(own = '', copy = ''): string | undefined {
+  if (copy.includes(own)) return copy || undefined;
+  return [own, ...copy.split('\n').filter((line) => !own.includes(line))].join('\n');
+}
+
+function takeFromCopy(own: SavedClient, copy: SavedClient | undefined) {
+  if (copy === undefined) return { client: own, conflicts: [] };
+  const { name, listed, isMissing } = compareExports(copy.listed, own.listed) > 0 ? copy : own;
+  const { saved, conflicts } = combine(rebase(own, listed), rebase(copy, listed), listed);
+  const client = {
+    ...own,
+    name,
+    listed,
+    isMissing,
+    saved,
+    ownName: own.ownName || copy.ownName,
+    phone: own.phone || copy.phone,
+    language: own.language ?? copy.language,
+    notes: joinNotes(own.notes, copy.notes),
+    doneFor: Math.max(own.doneFor ?? 0, copy.doneFor ?? 0) || undefined,
+  };
+  return { client, conflicts };
+}
+
+/** Takes in a copy of a list. A client who is in both gets the later export, and the work of both. */
+export function importCopy(list: ClientList, copy: ClientList): Update {
+  const findLatest = ({ clients }: ClientList) =>
+    clients
+      .map(({ listed }) => listed)
+      .reduce((latest, listed) => (compareExports(listed, latest) > 0 ? listed : latest), undefined);
+  const isEmpty = list.clients.length === 0;
+  const { importedOn, remarks } =
+    isEmpty || compareExports(findLatest(copy), findLatest(list)) > 0 ? copy : list;
+  const planYear = isEmpty ? copy.planYear : Math.max(list.planYear, findLatest(copy)?.planYear ?? 0);
+  return updateList({ ...list, planYear, importedOn, remarks }, copy.clients, takeFromCopy);
+}
+
+export const addList = (list: ClientList, copy: ClientList): ClientList => importCopy(list, copy).list;

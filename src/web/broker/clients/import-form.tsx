@@ -1,4 +1,4 @@
-/** Takes an export or a downloaded copy into the list. The first export starts the list; a later one shows what it would change. */
+/** Takes an export or a downloaded copy into the list. The first file starts the list; a later one first shows what it would change. */
 
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import exampleText from '../../../../examples/clients.csv' with { type: 'text' };
@@ -13,17 +13,26 @@ import { askWorker } from '../../ui/worker/ask.ts';
 import { ColumnReview } from '../spreadsheet/column-review.tsx';
 import { FilePicker } from '../spreadsheet/file-picker.tsx';
 import { type Source, toSource, toSpreadsheet } from '../spreadsheet/source.ts';
-import { addList, importBook, type Update } from './changes.ts';
+import { importBook, importCopy, type Update } from './changes.ts';
 import { nameClient } from './household.ts';
-import { readCopy } from './list.ts';
+import { type ClientList, readCopy } from './list.ts';
 import type { OpenList } from './use-list.ts';
 
 const example = new File([exampleText], 'example-clients.csv', { type: 'text/csv' });
 const [minYear, maxYear] = [2000, 2999];
 
+/** A file that has been read, and is not in the list yet. */
+interface Pending {
+  readonly isCopy: boolean;
+  readonly apply: (list: ClientList) => Update;
+  /** The status if it starts the list. */
+  readonly summary: string;
+}
+
 interface State {
   readonly year: string;
   readonly source?: Source | undefined;
+  readonly copy?: Pending | undefined;
   /** Whether the form is shown above a list. */
   readonly isOpen?: boolean;
   /** The book that the list has already. */
@@ -55,31 +64,34 @@ export function useImport(open: OpenList) {
     !read.isOld && read.value !== undefined && !('stop' in read.value) && read.value !== taken
       ? read.value
       : undefined;
-  const take = (book: Book, status: string) => {
+  const pending = useMemo((): Pending | undefined => {
+    if (book === undefined || source === undefined) return state.copy;
     const today = findToday();
-    open.change((list) => importBook(list, book, today).list);
-    change({ taken: book, isOpen: false, status });
+    return { isCopy: false, apply: (list) => importBook(list, book, today), summary: describeRead(book) };
+  }, [book, source, state.copy]);
+  const take = ({ apply }: Pending, status: string) => {
+    open.change((list) => apply(list).list);
+    change({ taken: book ?? taken, copy: undefined, isOpen: false, status });
   };
   const isEmpty = open.list.clients.length === 0;
   useEffect(() => {
-    if (book !== undefined && isEmpty) take(book, describeRead(book));
-  }, [book]);
+    if (pending !== undefined && isEmpty) take(pending, pending.summary);
+  }, [pending]);
   const choose = async (file: File) => {
-    if (!/\.json$/i.test(file.name)) return change({ source: toSource(file) });
+    const nothing = { source: undefined, copy: undefined };
+    if (!/\.json$/i.test(file.name)) return change({ ...nothing, source: toSource(file) });
     try {
-      const copy = await readCopy(file, new Date());
-      const added = addList(open.list, copy).clients.length - open.list.clients.length;
-      open.change((list) => addList(list, copy));
+      const other = await readCopy(file, new Date());
+      const summary = `${count(other.clients.length, 'client')} added from ${file.name}.`;
       return change({
-        source: undefined,
-        isOpen: false,
-        status: `${count(added, 'client')} added from ${file.name}.`,
+        ...nothing,
+        copy: { isCopy: true, apply: (list) => importCopy(list, other), summary },
       });
     } catch (error) {
-      return change({ source: undefined, error: `${file.name} was not loaded. ${toReason(error)}` });
+      return change({ ...nothing, error: `${file.name} was not loaded. ${toReason(error)}` });
     }
   };
-  return { ...state, read, book, change, take, choose, reset: () => setState(start) };
+  return { ...state, read, pending, change, take, choose, reset: () => setState(start) };
 }
 
 interface Props {
@@ -88,7 +100,7 @@ interface Props {
 }
 
 export function ImportForm({ of: importing, open }: Props) {
-  const { source, year, book, error, change } = importing;
+  const { source, year, pending, error, change } = importing;
   const isEmpty = open.list.clients.length === 0;
   return (
     <section class="import terms card part" aria-label="Your export">
@@ -119,10 +131,14 @@ export function ImportForm({ of: importing, open }: Props) {
           {error}
         </p>
       )}
-      {!isEmpty && book !== undefined && <Preview of={importing} open={open} book={book} />}
+      {!isEmpty && pending !== undefined && <Preview of={importing} open={open} pending={pending} />}
       {!isEmpty && (
-        <button class="link" type="button" onClick={() => change({ isOpen: false, source: undefined })}>
-          {book === undefined ? 'Close' : 'Cancel'}
+        <button
+          class="link"
+          type="button"
+          onClick={() => change({ isOpen: false, source: undefined, copy: undefined })}
+        >
+          {pending === undefined ? 'Close' : 'Cancel'}
         </button>
       )}
       {source !== undefined && <Review of={importing} source={source} />}
@@ -142,20 +158,23 @@ function Review({ of: { read, change }, source }: Pick<Props, 'of'> & { readonly
   );
 }
 
-function Preview({ of: importing, open, book }: Props & { readonly book: Book }) {
-  const update = useMemo(() => importBook(open.list, book, findToday()), [open.list, book]);
+function Preview({ of: importing, open, pending }: Props & { readonly pending: Pending }) {
+  const update = useMemo(() => pending.apply(open.list), [open.list, pending]);
+  const describe = (kind: 'facts' | 'conflicts') =>
+    update.changed.flatMap((each) =>
+      each[kind].length > 0 ? `${nameClient(each.client)}: ${each[kind].join(', ')}` : [],
+    );
   const parts = {
     Added: update.added.map(nameClient),
-    Changed: update.changed.map(
-      ({ client, facts }) =>
-        `${nameClient(client)}: ${facts.join(', ')}${client.saved ? '. The household that you saved is still used.' : ''}`,
-    ),
+    Changed: describe('facts'),
+    [`Different in ${pending.isCopy ? 'the copy' : 'the file'}, but your change stays`]:
+      describe('conflicts'),
     'No longer in the file': update.missing.map(nameClient),
   };
   return (
     <div class="preview">
       <h2>{describeUpdate(update)}</h2>
-      <p>Nobody is deleted. What is done, your notes and the households that you saved all stay.</p>
+      <p>Nobody is deleted. What is done, your notes, and your changes to households all stay.</p>
       {Object.entries(parts).map(
         ([title, lines]) =>
           lines.length > 0 && (
@@ -167,7 +186,7 @@ function Preview({ of: importing, open, book }: Props & { readonly book: Book })
             </details>
           ),
       )}
-      <button class="go" type="button" onClick={() => importing.take(book, describeUpdate(update))}>
+      <button class="go" type="button" onClick={() => importing.take(pending, describeUpdate(update))}>
         Apply the update
       </button>
     </div>

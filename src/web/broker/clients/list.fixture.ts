@@ -6,8 +6,13 @@ export const now = new Date(2026, 10, 27);
 export const empty = startList(now);
 export const plan = '98101TX0010003';
 
-export async function importRows(list, rows, header = 'Client,DOB,Phone,ZIP,Income,Current plan') {
-  const book = await readBook(new File([[header, ...rows].join('\n')], 'book.csv'), 2027);
+export async function importRows(
+  list,
+  rows,
+  header = 'Client,DOB,Phone,ZIP,Income,Current plan',
+  planYear = 2027,
+) {
+  const book = await readBook(new File([[header, ...rows].join('\n')], 'book.csv'), planYear);
   return importBook(list, book, '2026-11-27');
 }
 

@@ -14,7 +14,7 @@ test.each([
   ['Client,Age', 'damaged'],
   ['null', 'not a copy'],
   [copy.slice(0, -5), 'damaged'],
-  [copy.replace('"version":2', '"version":3'), 'later version'],
+  [copy.replace('"version":3', '"version":4'), 'later version'],
   [copy.replace('1970-03-04', '1970-13-04'), 'damaged'],
   [copy.replace('"lastKey":1', '"lastKey":0'), 'damaged'],
   [writeList({ ...list, clients: [...list.clients, ...list.clients] }), 'damaged'],
@@ -78,6 +78,15 @@ test.each([released, { format: 'planbase-clients', version: 1, clients: released
     });
   },
 );
+
+test.each([
+  ['care=medium&care=medium', [undefined, undefined]],
+  ['care=medium&care=diabetes', [undefined, 'diabetes']],
+])('the default care of release 06dd27fa is not care that was named (%s)', (care, years) => {
+  const stored = [{ ...released[0], query: `zipCode=77004&age=40&age=42&${care}` }];
+  const { people } = toClient(parseList(JSON.stringify(stored), now).clients[0], 2027).household;
+  expect(people).toEqual([40, 42].map((age, at) => ({ age, careYear: years[at] })));
+});
 
 test('the workbook of clients that release 06dd27fa downloaded opens as an export', async () => {
   const { list } = await importRows(

@@ -1,33 +1,52 @@
-/** A broker's clients, as the browser's storage and a downloaded copy have them. It has no quotes, which would go stale. */
+/** The stored form of a broker's clients, in the browser and in a downloaded copy. It has no quotes, which would go stale. */
 import { ExplainedError } from '../../../lib/explained-error.ts';
 import type { Ichra, NewPolicy } from '../../../people-files/book/client.ts';
 import type { Member } from '../../../people-files/book/contact.ts';
 import type { Client } from '../../../people-files/book/read-book.ts';
 import type { Stated } from '../../../people-files/book/stated.ts';
 import { findShoppingYear } from '../../../plan/enrollment/enrollment.ts';
+import { toId } from './id.ts';
+import { type Topic, topicNames } from './merge.ts';
 
 /** What the latest export says about a client. */
-export interface Listed extends Omit<Client, 'name' | 'coverageEnds' | 'household'> {
+export interface Listed extends Omit<Client, 'name' | 'coverageEnds' | 'household' | 'draft'> {
   readonly file: string;
   /** The year for which the ages hold. */
   readonly planYear: number;
-  /** The household as parameters of the plan finder; empty if there are problems. */
+  /** The household as parameters of the plan finder. If there are problems, it has only what could be read. */
   readonly query: string;
+  /** As yyyy-MM-dd. */
+  readonly importedOn?: string | undefined;
+  /** How many exports have replaced the first one. It orders those of one day. */
+  readonly revision?: number | undefined;
 }
 
-/** A household that was saved from the plan finder. */
+/** Something that the broker has changed and a later export has changed too, or a new error in that export. */
+export type Conflict = Topic | 'problems';
+
+/** A household that the broker saved from the plan finder, or corrected on the client's page. */
 export interface Saved {
-  /** All its parameters, including the private ones. */
+  /** All its parameters, including the private ones. Without a current plan, the export's counts. */
   readonly query: string;
   /** As yyyy-MM-dd. */
   readonly savedOn: string;
+  /** The year for which the ages hold, if it doesn't follow from the parameters and the day. */
+  readonly planYear?: number | undefined;
+  readonly members?: readonly Member[] | undefined;
+  /** An ID for each time it was saved. They tell whether a copy is older, newer, or was changed separately. */
+  readonly versions?: readonly string[] | undefined;
+  /** Those that the broker has not reviewed yet. */
+  readonly conflicts?: readonly Conflict[] | undefined;
 }
 
-/** An export replaces `name` and `listed`. The rest is the broker's own, and comes first. */
+/** An export replaces `name` and `listed`. The rest is the broker's own, and takes precedence. */
 export interface SavedClient {
-  /** Stands for the client in the address. */
+  /** Identifies the client in the address, and in every copy of the list. It never changes. */
+  readonly id: string;
+  /** The client's number in this list. A merge with another list may change it. */
   readonly key: number;
   readonly name: string;
+  readonly ownName?: string | undefined;
   readonly listed?: Listed | undefined;
   readonly saved?: Saved | undefined;
   readonly phone?: string | undefined;
@@ -46,7 +65,7 @@ export interface ClientList {
   readonly lastKey: number;
   /** The day of the latest export, as yyyy-MM-dd. */
   readonly importedOn?: string | undefined;
-  /** What its reader remarked on, and whom it left out. */
+  /** The remarks on that export, and who was left out. */
   readonly remarks: readonly string[];
   readonly clients: readonly SavedClient[];
 }
@@ -91,17 +110,28 @@ const amount: Read<number> = (value) => (Number.isFinite(value) ? Number(value) 
 
 const flag: Read<boolean> = (value) => value === true;
 
+const oneOf =
+  <Name>(names: readonly Name[]): Read<Name> =>
+  (value) =>
+    names.find((name) => name === value) ?? refuse();
+
 const kinds: Read<Stated['kinds']> = (value) => {
-  const known = ['premium', 'credit', 'netPremium'] as const;
-  const [first = refuse(), ...others] = each((kind) => known.find((name) => name === kind) ?? refuse())(
-    value,
-  );
+  const [first = refuse(), ...others] = each(oneOf(['premium', 'credit', 'netPremium'] as const))(value);
   return [first, ...others];
 };
 
 type Sharing = NonNullable<Client['sharesWith']>[number];
 
-const readSaved = fields<Saved>({ query: text, savedOn: day });
+const members = each(fields<Member>({ name: text, birthDate: optional(day) }));
+
+const readSaved = fields<Saved>({
+  query: text,
+  savedOn: day,
+  planYear: optional(whole),
+  members: optional(members),
+  versions: optional(each(text)),
+  conflicts: optional(each(oneOf<Conflict>([...topicNames, 'problems']))),
+});
 
 /** Nothing else of an export is stored. The type check fails until a new field of a client is named here. */
 export const readListed = fields<Listed>({
@@ -111,7 +141,7 @@ export const readListed = fields<Listed>({
   phone: text,
   language: text,
   notes: text,
-  members: each(fields<Member>({ name: text, birthDate: optional(day) })),
+  members,
   planId: text,
   insurer: optional(text),
   stated: optional(each(fields<Stated>({ column: text, kinds, amounts: each(amount) }))),
@@ -134,6 +164,8 @@ export const readListed = fields<Listed>({
   planYear: whole,
   query: text,
   problems: each(text),
+  importedOn: optional(day),
+  revision: optional(whole),
 });
 
 const readCurrent = fields<ClientList>({
@@ -143,8 +175,10 @@ const readCurrent = fields<ClientList>({
   remarks: each(text),
   clients: each(
     fields<SavedClient>({
+      id: (value) => optional(text)(value) ?? '',
       key: whole,
       name: text,
+      ownName: optional(text),
       listed: optional(readListed),
       saved: optional(readSaved),
       phone: optional(text),
@@ -156,15 +190,43 @@ const readCurrent = fields<ClientList>({
   ),
 });
 
+/** The first version saved the care `medium` for everyone who had named none. Today, that would be care that they named. */
+function dropDefaultCare(query: string): string {
+  const entries = [...new URLSearchParams(query)];
+  const care = entries.flatMap(([name, value]) => (name === 'care' ? value : []));
+  if (!care.includes('medium')) return query;
+  const isNamed = care.some((value) => value !== 'medium');
+  // A comma is an empty list, which keeps the others' care in its place.
+  const kept = entries.flatMap(([name, value]) =>
+    name === 'care' && value === 'medium' ? (isNamed ? [[name, ',']] : []) : [[name, value]],
+  );
+  return `${new URLSearchParams(kept)}`;
+}
+
 /** The first version had only households that were saved from the plan finder. */
 function readFirstVersion(value: unknown, now: Date): ClientList {
-  const read = (client: unknown) => ({ ...fields({ name: text })(client), saved: readSaved(client) });
-  const clients = each(read)(value).map((client, at) => ({ key: at + 1, ...client }));
+  const read = fields({ name: text, query: (query) => dropDefaultCare(text(query)), savedOn: day });
+  const clients = each(read)(value).map(({ name, ...saved }, at) => ({
+    id: toId(name, saved),
+    key: at + 1,
+    name,
+    saved,
+  }));
   return { ...startList(now), lastKey: clients.length, clients };
 }
 
+/** The second version had no IDs, and one day of import for the whole list. */
+function upgradeSecondVersion(list: ClientList): ClientList {
+  const clients = list.clients.map((client) => ({
+    ...client,
+    id: toId(client),
+    ...(client.listed && !client.isMissing && { listed: { ...client.listed, importedOn: list.importedOn } }),
+  }));
+  return { ...list, clients };
+}
+
 const format = 'planbase-clients';
-const version = 2;
+const version = 3;
 
 export const writeList = (list: ClientList): string => JSON.stringify({ format, version, ...list });
 
@@ -179,10 +241,12 @@ export function parseList(json: string, now: Date): ClientList {
   if (Array.isArray(stored)) return readFirstVersion(stored, now);
   if (stored?.format !== format) throw new ExplainedError('This is not a copy of a client list.');
   if (stored.version === 1) return readFirstVersion(stored.clients, now);
-  if (stored.version !== version) throw new ExplainedError('The list is from a later version of Planbase.');
-  const list = readCurrent(stored);
+  if (stored.version !== 2 && stored.version !== version)
+    throw new ExplainedError('The list is from a later version of Planbase.');
+  const list = stored.version === 2 ? upgradeSecondVersion(readCurrent(stored)) : readCurrent(stored);
   const keys = list.clients.map(({ key }) => key);
-  return new Set(keys).size === keys.length && keys.every((key) => key <= list.lastKey) ? list : refuse();
+  const isWhole = list.clients.every(({ id, key }) => id !== '' && key <= list.lastKey);
+  return isWhole && new Set(keys).size === keys.length ? list : refuse();
 }
 
 /** More than browsers store for a host. */

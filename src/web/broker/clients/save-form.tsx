@@ -8,6 +8,8 @@ import { navigate } from '../../navigation/location.ts';
 import { Band } from '../../ui/band.tsx';
 import { Field } from '../../ui/field.tsx';
 import { findNamesakes, saveHousehold } from './changes.ts';
+import { findClient, findQuery, findSavedYear, nameClient } from './household.ts';
+import type { Saved } from './list.ts';
 import { StorageFault } from './list-notes.tsx';
 import type { OpenList } from './use-list.ts';
 
@@ -22,23 +24,30 @@ function describeHousehold(query: Query): string {
 export function SaveForm(props: {
   readonly query: Query;
   readonly open: OpenList;
+  /** The ID under which the plan finder was given the client's current plan. */
+  readonly openedPlan: string | undefined;
   readonly onSaved: (status: string) => void;
   readonly download: ComponentChildren;
 }) {
   const { query, open } = props;
-  const opened = open.list.clients.find(({ key }) => query.has('client', `${key}`));
+  const opened = findClient(open.list, query);
   // A list that is only in the tab stays there until the broker says otherwise.
   const keeps = open.isKept || open.list.clients.length === 0;
   const save = (name: string) => {
     const [namesake, other] = findNamesakes(open.list, name);
-    const isOpened = opened?.name === name;
-    const question = `Replace the household of ${namesake?.name}? Cancel saves a second client of this name.`;
+    const isOpened = opened !== undefined && nameClient(opened) === name;
+    const question = `Replace the household of ${name}? Cancel saves a second client of this name.`;
     const known = isOpened ? opened : namesake && !other && confirm(question) ? namesake : undefined;
     const household = toQuery({ view: '', page: '', plan: '', client: '', clientName: '', group: '' }, query);
-    const saved = { query: `${household}`, savedOn: findToday() };
+    let saved: Saved = { query: `${household}`, savedOn: findToday() };
+    // The export may name the plan in other words, which is not a change by the broker.
+    if (isOpened && query.get('currentPlan') === props.openedPlan) {
+      const currentPlan = findQuery(opened, open.list.planYear).get('currentPlan') ?? '';
+      saved = { ...saved, query: `${toQuery({ currentPlan }, household)}`, planYear: findSavedYear(saved) };
+    }
     const isStored = open.change((list) => saveHousehold(list, known?.key, name, saved), keeps);
     props.onSaved(isStored ? `${name} is saved.` : '');
-    navigate(isOpened ? `#view=clients&client=${opened.key}` : '#view=clients', 'replaceState');
+    navigate(isOpened ? `#view=clients&client=${opened.id}` : '#view=clients', 'replaceState');
   };
   return (
     <>
@@ -57,7 +66,7 @@ export function SaveForm(props: {
             <input
               id="name"
               name="name"
-              defaultValue={opened?.name}
+              defaultValue={opened && nameClient(opened)}
               required
               pattern=".*\S.*"
               maxLength={100}

@@ -41,7 +41,20 @@ test('two tabs lose none of each other’s clients', () => {
   other.change(add('Bo'), true);
   one.change(add('Cy'), true);
   other.change(add('Di'));
-  expect(names(one)).toEqual(['Bo', 'Al', 'Cy', 'Di']);
+  expect(names(one)).toEqual(['Al', 'Cy', 'Bo', 'Di']);
+});
+
+test('a client keeps their ID when their tab’s list joins another, and while it cannot be stored', () => {
+  const site = makeStorage();
+  const [one, other] = [openTab(site), openTab(site)];
+  const listIds = (store) => store.read().list.clients.map(({ id }) => id);
+  one.change(add('Al'));
+  site.isFull = true;
+  other.change(add('Bo'), true);
+  const ids = [...listIds(one), ...listIds(other)];
+  site.isFull = false;
+  for (const store of [other, one]) store.change((list) => list, true);
+  expect([listIds(other), new Set(ids).size]).toEqual([ids, 2]);
 });
 
 test('a full storage is said, and the change is stored once there is room', () => {
@@ -70,7 +83,7 @@ test('a denied storage is said, and the list works in memory', () => {
   expect(names(store)).toEqual(['Al']);
 });
 
-test.each(['{', '{"format":"planbase-clients","version":3}'])('%s is never overwritten', (list) => {
+test.each(['{', '{"format":"planbase-clients","version":4}'])('%s is never overwritten', (list) => {
   const site = makeStorage({ list });
   const store = openTab(site);
   expect([store.change(add('Al')), store.change(add('Bo'), true)]).toEqual([false, false]);

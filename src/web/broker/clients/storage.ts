@@ -1,7 +1,7 @@
 /**
- * Holds the list, which is nowhere but in this browser: in the tab's storage at first, and in the site's once the broker
- * asks for that. Each change is applied to what is stored at that moment, because another tab may have changed it. A change
- * that cannot be stored stays in memory and is tried again with the next. What cannot be read is never overwritten.
+ * Stores the list in this browser: in the tab's storage at first, and in the site's once the broker chooses to keep it.
+ * Each change is applied to what is stored at that moment, because another tab may have changed it. A change that cannot be
+ * stored stays in memory and is tried again with the next one. A list that cannot be read is never overwritten.
  */
 import { ExplainedError } from '../../../lib/explained-error.ts';
 import { addList } from './changes.ts';
@@ -15,9 +15,9 @@ export interface Stored {
   readonly list: ClientList;
   /** Whether the list outlasts the tab. */
   readonly isKept: boolean;
-  /** Why what is shown is not what is stored. */
+  /** Why the latest changes are not stored. */
   readonly fault: string | undefined;
-  /** The clients of release 06dd27fa, which had one list for all sites of a host. Nothing tells whose they are. */
+  /** The clients of release 06dd27fa, which had one list for all sites of a host. They could belong to any of them. */
   readonly earlier: ClientList | 'damaged' | undefined;
 }
 
@@ -87,7 +87,7 @@ export function createStore(name: string, open: (place: 'tab' | 'site') => Brows
       const other = open('site').getItem(name);
       open('site').setItem(
         name,
-        writeList(other === null ? list : addList(parseList(other, new Date()), list)),
+        writeList(other === null ? list : addList(list, parseList(other, new Date()))),
       );
       open('tab').removeItem(name);
       wantsKept = false;
@@ -114,7 +114,7 @@ export function createStore(name: string, open: (place: 'tab' | 'site') => Brows
     },
     change,
     deleteEarlier,
-    /** They leave their old place only once they are in the new one. */
+    /** The old list is deleted only after the new one is stored. */
     moveEarlier(): void {
       const earlier = readEarlier();
       if (typeof earlier === 'object' && change((list) => addList(list, earlier), true)) deleteEarlier();
