@@ -202,7 +202,7 @@ test('a proposal does not tell a client a current premium that the export contra
   ]);
   await press('Apply the update');
   await press('Keep them');
-  await expectShown('File differs');
+  await expectShown('Estimate differs');
   await link('Proposal for Ed Stated').click();
   await expectShown('coverage for Ed Stated', 'is $2,000 in the file');
   expect(await page.locator('.letter').innerText()).not.toMatch(/goes (up|down)|a year younger/);

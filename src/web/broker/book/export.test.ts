@@ -1,0 +1,108 @@
+/** An export on its way through the page: into storage, and from there into quotes, a workbook, and proposals. */
+import { expect, test } from 'bun:test';
+import { readBook } from '../../../people-files/book/read-book.ts';
+import { renewBook } from '../../../people-files/book/renew-book.ts';
+import { toRenewalSheets } from '../../../people-files/book/report.ts';
+import { askRenewal, plan, toTestId } from '../../../plan/renewal/renewal.fixture.ts';
+import { importBook } from '../clients/changes.ts';
+import { toClient } from '../clients/household.ts';
+import { parseList, startList, writeList } from '../clients/list.ts';
+import { listAssumptions, listCautions } from './cautions.ts';
+import { listPlans, openLetter } from './letter.ts';
+import { describeNextStep } from './next-step.ts';
+
+const [today, now] = ['2026-11-27', new Date(2026, 10, 27)];
+const [a, b] = ['A1', 'B1'].map(toTestId);
+const previousPlans = [a, b].map((id) => ({ objectId: `example.com:${id}:2026`, metalLevel: 'Silver' }));
+const ask = async ({ zipCode, ...request }) =>
+  request.include?.includes('previousPlans')
+    ? { previousPlans }
+    : askRenewal([plan('A1', 560), plan('B1', 560)], { currentPlan: undefined, ...request }).quote;
+
+const read = (lines, corrections) => readBook(new File([lines.join('\n')], 'b.csv'), 2027, corrections);
+
+function writeLetter({ request, quote, conclusion }) {
+  const letter = { request, quote, conclusion, names: [], today };
+  const parts = [openLetter(letter), describeNextStep(letter, { agent: '', phone: '' })];
+  return [
+    ...parts.flatMap(Object.values),
+    listCautions(letter),
+    listAssumptions(letter, listPlans(letter)),
+  ].join(' ');
+}
+
+async function take(lines, corrections) {
+  const book = await read(lines, corrections);
+  const stored = writeList(importBook(startList(now), book, today).list);
+  const clients = parseList(stored, now).clients.map((client) => toClient(client, 2027));
+  const renewals = await renewBook({ ...book, clients }, ask, undefined, now);
+  return {
+    stored,
+    rows: renewals.rows.toSorted((one, other) => one.client.row - other.client.row),
+    workbook: JSON.stringify(toRenewalSheets(renewals, today)),
+  };
+}
+
+test('an immigration status reaches neither storage, the workbook, nor a proposal', async () => {
+  const { stored, rows, workbook } = await take(
+    [
+      'Client,DOB,ZIP,Income,Plan,Citizenship,Spouse DOB,Spouse Immigration Status,Tobacco,Notes',
+      `Al Ash,6/1/1986,77004,40000,${a},TPS,,,,`,
+      `Bo Birch,6/1/1980,77004,60000,${a},Green card,2/2/1982,Asylee,,Wife has a work permit`,
+      `Cy Cedar,6/1/1975,77004,41000,${a},Zork,,,,DACA until June`,
+      `Di Dogwood,6/1/1970,77004,42000,${a},Quux,,,,`,
+      `Ed Elm,6/1/1965,77004,43000,${a},,,,Refugee,`,
+    ],
+    { given: [{ header: 'Citizenship', value: 'Quux', meaning: 'Not eligible' }] },
+  );
+  expect(rows.map(({ quote }) => quote && quote.renewal.credit > 0)).toEqual([
+    false,
+    true,
+    true,
+    false,
+    undefined,
+  ]);
+  expect(rows[0].conclusion.kind).toBe('credit-lost');
+  expect(workbook).toContain('Al Ash');
+  const letters = rows.filter(({ quote }) => quote).map(writeLetter);
+  for (const text of [stored, workbook, ...letters])
+    expect(text).not.toMatch(
+      /\btps|green card|asylee|work permit|daca|zork|quux|refugee|citizen|spouse immigration/i,
+    );
+});
+
+test('a couple on two plans shares one credit', async () => {
+  const header = 'Family ID,Client,DOB,ZIP,Income,Plan';
+  const toRows = (other) => [`7,Al Ash,6/1/1986,77004,60000,${a}`, `7,Bea Ash,6/1/1988,77004,60000,${other}`];
+  const credits = async (other) =>
+    (await take([header, ...toRows(other)])).rows.map(({ quote }) => quote.subsidy.credit);
+  const [[whole], [his, hers]] = [await credits(a), await credits(b)];
+  expect(whole).toBeGreaterThan(0);
+  // Each part is rounded to a dollar.
+  expect(Math.abs(his + hers - whole)).toBeLessThanOrEqual(1);
+});
+
+test('a client whose row is now for the new year stays in the list', async () => {
+  const toLines = (year) => [
+    'Client,DOB,ZIP,Income,Plan,Plan Year',
+    `Al Ash,6/1/1986,77004,40000,${a},${year}`,
+  ];
+  const { list } = importBook(startList(now), await read(toLines(2026)), today);
+  const { added, missing, changed } = importBook(list, await read(toLines(2027)), today);
+  expect([added, missing]).toEqual([[], []]);
+  expect(changed).toMatchObject([{ client: { listed: { newPolicy: { isCanceled: false } } } }]);
+});
+
+test.each([
+  [570, /from \$570 to \$560/],
+  [100, /^(?!.*\$550)/],
+])(
+  'a letter follows an export that says the client pays $%d, not the calculated $550',
+  async (amount, text) => {
+    const { rows } = await take([
+      'Client,Age,ZIP,Income,Plan,Net Premium',
+      `Al,40,77004,200000,${a},${amount}`,
+    ]);
+    expect(writeLetter(rows[0])).toMatch(text);
+  },
+);
