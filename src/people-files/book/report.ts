@@ -8,6 +8,7 @@ import { nameMonths } from '../../plan/care/months.ts';
 import { splitVariant, toShownId, variantLabels } from '../../plan/id.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
 import { describeSource, mergeSources, noteDifferences, warnIfYearIsOver } from '../../plan/quote/source.ts';
+import { isCreditEligible } from '../../plan/subsidy/applicants.ts';
 import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../../sheets/sheet.ts';
 import { describeLeftOut, listReadings } from '../census/review.ts';
 import { findHiosId } from '../census/values.ts';
@@ -55,6 +56,9 @@ const generalNotes = [
   'rough-estimate',
 ];
 
+/** These name an immigration status as a possible reason, so no client's row or proposal has them. */
+export const revealingNotes = ['not-credit-eligible', 'credit-capped'];
+
 /** Returns what the broker must know about one client's figures. */
 export function listRemarks(row: Renewed): string[] {
   const { quote, request, problems } = row;
@@ -62,6 +66,7 @@ export function listRemarks(row: Renewed): string[] {
   const { renewal, assumptions, people } = quote;
   const { income, people: asked = [] } = request ?? {};
   const elsewhere = asked.filter(({ needsCoverage = true }, at) => needsCoverage && !people[at]?.isQuoted);
+  const withoutCredit = asked.filter((person) => !isCreditEligible(person));
   return [
     ...listDoubts(row),
     ...(renewal === undefined || renewal.status === 'same-plan' ? [] : [renewal.detail]),
@@ -72,8 +77,13 @@ export function listRemarks(row: Renewed): string[] {
           `Not in the premium, because a public program probably covers them: age ${elsewhere.map(({ age }) => age).join(', ')}.`,
         ]
       : []),
+    ...(withoutCredit.length > 0
+      ? [
+          `In the premium, but without a tax credit: age ${withoutCredit.map(({ age }) => age).join(', ')}. Anyone who can't enroll through the Marketplace can buy from the insurer at full price.`,
+        ]
+      : []),
     ...[...(renewal?.notes ?? []), ...assumptions]
-      .filter(({ code }) => !generalNotes.includes(code))
+      .filter(({ code }) => !generalNotes.includes(code) && !revealingNotes.includes(code))
       .map(({ text }) => text),
   ];
 }

@@ -1,6 +1,7 @@
 /** What else a proposal must say: above the plans if it could change a decision, and otherwise in the small print. */
 
 import { groupBy } from '../../../lib/group-by.ts';
+import { revealingNotes } from '../../../people-files/book/report.ts';
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
 import type { Change } from '../../../plan/renewal/conclusion.ts';
 import type { Note } from '../../../plan/types.ts';
@@ -95,6 +96,7 @@ export function listCautions(clientCase: Case): string {
 
 /** The page says the same elsewhere or in fewer words, or they are about plans that it does not show. */
 const leftOut = [
+  ...revealingNotes,
   'expected-cost',
   'assumed-price',
   'main-county',

@@ -4,7 +4,7 @@ import { readBook } from '../../../people-files/book/read-book.ts';
 import { renewBook } from '../../../people-files/book/renew-book.ts';
 import { toRenewalSheets } from '../../../people-files/book/report.ts';
 import { askRenewal, plan, toTestId } from '../../../plan/renewal/renewal.fixture.ts';
-import { importBook } from '../clients/changes.ts';
+import { changeClient, importBook } from '../clients/changes.ts';
 import { toClient } from '../clients/household.ts';
 import { parseList, startList, writeList } from '../clients/list.ts';
 import { listAssumptions, listCautions } from './cautions.ts';
@@ -65,9 +65,10 @@ test('an immigration status reaches neither storage, the workbook, nor a proposa
   expect(rows[0].conclusion.kind).toBe('credit-lost');
   expect(workbook).toContain('Al Ash');
   const letters = rows.filter(({ quote }) => quote).map(writeLetter);
+  // Everyone is told what a credit requires.
   for (const text of [stored, workbook, ...letters])
-    expect(text).not.toMatch(
-      /\btps|green card|asylee|work permit|daca|zork|quux|refugee|citizen|spouse immigration/i,
+    expect(text.replace('A tax credit requires an eligible immigration status', '')).not.toMatch(
+      /\btps|green card|asylee|work permit|daca|zork|quux|refugee|citizen|immigration/i,
     );
 });
 
@@ -91,6 +92,17 @@ test('a client whose row is now for the new year stays in the list', async () =>
   const { added, missing, changed } = importBook(list, await read(toLines(2027)), today);
   expect([added, missing]).toEqual([[], []]);
   expect(changed).toMatchObject([{ client: { listed: { newPolicy: { isCanceled: false } } } }]);
+});
+
+test('a cancellation reopens a client who was done, but only once', async () => {
+  const header = 'Client,DOB,ZIP,Income,Plan,Plan Year,Status';
+  const update = async (list, status) => {
+    const book = await read([header, `Al Ash,6/1/1986,77004,40000,${a},2027,${status}`]);
+    return importBook(changeClient(list, 1, { doneFor: 2027 }), book, today).list;
+  };
+  const canceled = await update(await update(startList(now), 'Active'), 'Cancelled');
+  const again = await update(canceled, 'Cancelled');
+  expect([canceled, again].map(({ clients }) => clients[0].doneFor)).toEqual([undefined, 2027]);
 });
 
 test.each([

@@ -108,7 +108,15 @@ export function importBook(list: ClientList, book: Book, today: string): Update 
     (old, found) => {
       if (!found?.listed) return { client: old.listed ? { ...old, isMissing: true } : old, conflicts: [] };
       const listed = { ...found.listed, revision: (old.listed?.revision ?? 0) + 1 };
-      const client = { ...old, name: found.name, listed, saved: rebase(old, listed), isMissing: undefined };
+      const wasCanceled = listed.newPolicy?.isCanceled && !old.listed?.newPolicy?.isCanceled;
+      const client = {
+        ...old,
+        name: found.name,
+        listed,
+        saved: rebase(old, listed),
+        isMissing: undefined,
+        ...(wasCanceled && { doneFor: undefined }),
+      };
       return { client, conflicts: [] };
     },
   );
