@@ -66,6 +66,15 @@ test('a new policy with an unknown status does not count, and gets a remark', as
   expect(clients[0].newPolicy).toBeUndefined();
 });
 
+test('a stranger who was born on the same day as a spouse does not enroll the household', async () => {
+  const { clients } = await read(
+    'Client,DOB,ZIP,Income,Plan,Plan Year,Phone,Spouse DOB',
+    `${al},${a},2026,713-555-0101,2/2/1988`,
+    `Jo Ash,2/2/1988,77004,30000,${b},2027,713-555-0199,`,
+  );
+  expect(clients.map(({ newPolicy }) => newPolicy?.planId)).toEqual([undefined, b]);
+});
+
 test('with a row for each person, whoever is not on the new policy is counted', async () => {
   const toRows = (plan, year) => [`7,${al},${plan},${year},Self`, `7,Cy Ash,6/1/2017,,,,,Child`];
   const { clients } = await read(

@@ -1,11 +1,11 @@
 /** Finds who already has a policy for the year to renew for. */
 import { groupBy } from '../../lib/group-by.ts';
-import type { CensusRow } from '../census/census-row.ts';
 import { toPlain } from '../census/corrections.ts';
 import { findDeparture } from '../census/eligibility.ts';
 import { splitName } from '../census/names.ts';
 import { readStatus } from '../census/values.ts';
 import type { NewPolicy } from './client.ts';
+import { listPhones } from './differences.ts';
 import { listCells, readDates, readTerm } from './policy-cells.ts';
 import { findStatedNetPremium } from './stated.ts';
 import type { Listed, Policies, Policy } from './tax-households.ts';
@@ -21,7 +21,6 @@ export function addNewPolicies(
   planYear: number,
 ): Policies[] {
   const index = new Map<string, Set<Policy>>();
-  const listKeys = ({ rows, people }: Policy) => [rows[0].key, ...people.map(toBirth)].filter(Boolean);
   const remember = (policy: Policy) => {
     for (const key of listKeys(policy)) index.set(key, (index.get(key) ?? new Set<Policy>()).add(policy));
   };
@@ -31,7 +30,7 @@ export function addNewPolicies(
   const pairs = found.flatMap((each) => {
     const { policy } = each;
     const candidates = new Set(listKeys(policy).flatMap((key) => [...(index.get(key) ?? [])]));
-    const owners = [...candidates].filter((other) => isSameClient(policy, other));
+    const owners = [...candidates].filter((other) => haveSameHolder(policy, other));
     if (owners.length > 0) return owners.map((owner) => ({ ...each, owner }));
     remember(policy);
     added.push(policy);
@@ -119,23 +118,29 @@ function isSamePerson(one: Listed, other: Listed): boolean {
 }
 
 /**
- * One policy's holder must be on the other. An application has a new ID each year, so another ID proves nothing. Without
- * the same ID, two of the last name, the place and the phone must agree: in doubt, nobody is taken to have enrolled.
+ * Two policies of one client share a person, and either an ID or two of the last name, the place, and the phone. An
+ * application has a new ID each year, so another ID proves nothing. In doubt, nobody is taken to have enrolled.
  */
-function isSameClient(one: Policy, other: Policy): boolean {
-  const isHolderOn = (own: Policy, policy: Policy) => {
-    const [holder] = listCovered(own);
-    return holder !== undefined && listCovered(policy).some((each) => isSamePerson(holder, each));
-  };
-  const agrees = (read: (row: CensusRow, policy: Policy) => string | undefined) =>
-    Boolean(read(one.rows[0], one)) && read(one.rows[0], one) === read(other.rows[0], other);
-  const signs = [
-    agrees(({ name }) => splitName(name).last),
-    agrees((_, { home }) => home.zipCode ?? home.county),
-    agrees((_, { client }) => client.phone.replaceAll(/\D/g, '').slice(-10)),
-  ];
-  return (
-    (isHolderOn(one, other) || isHolderOn(other, one)) &&
-    (agrees(({ key }) => key) || signs.filter(Boolean).length >= 2)
+function listKeys(policy: Policy): string[] {
+  const [row] = policy.rows;
+  const [last, place] = [splitName(row.name).last, policy.home.zipCode ?? policy.home.county];
+  const [phone] = listPhones(row);
+  const clues = [[row.key], [last, place], [last, phone], [place, phone]].filter((clue) =>
+    clue.every(Boolean),
   );
+  return listCovered(policy).flatMap((person) =>
+    clues.map((clue) => JSON.stringify([toBirth(person), clue])),
+  );
+}
+
+/** Whether both have the same holder, or spouses have swapped that role. */
+function haveSameHolder(one: Policy, other: Policy): boolean {
+  const [own, others] = [listCovered(one), listCovered(other)];
+  const findHolder = ([holder]: readonly Listed[], people: readonly Listed[]) =>
+    holder === undefined ? -1 : people.findIndex((each) => isSamePerson(holder, each));
+  const positions = [findHolder(own, others), findHolder(others, own)];
+  if (positions.includes(0)) return true;
+  // A spouse's columns often have no name, so a stranger with the same date of birth could pass for them.
+  const phones = [one, other].map(({ rows: [row] }) => listPhones(row)[0]);
+  return positions.some((at) => at > 0) && (phones.includes(undefined) || phones[0] === phones[1]);
 }
