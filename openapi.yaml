@@ -3314,7 +3314,7 @@ components:
         needsCoverage: { type: boolean, description: 'Defaults to true. False for someone on the tax return who buys nothing, such as a spouse covered at work. That person counts toward the household size, but not toward the premium, the benchmark or the care.' }
         hasOtherPlan: { type: boolean, description: 'True for someone on the tax return who enrolls in another Marketplace plan. Requires `needsCoverage: false`. That person counts toward the benchmark, and this quote gets only its part of the household''s credit, in proportion to the benchmark premiums.' }
         isCreditEligible: { type: boolean, description: 'Defaults to true. False for someone who buys the plan but can''t get a tax credit: after declining affordable coverage from an employer, after losing Medicaid under the work requirement, or because of an immigration status. That person is in the premium but not in the benchmark, a plan''s credit is at most the others'' premium, and nobody on the policy gets income-based cost-sharing reductions.' }
-        wasCreditEligible: { type: boolean, description: 'For a renewal: whether this person could get a tax credit in the year of `currentPlan`. Defaults to true if that plan is Silver 73, 87, or 94, and otherwise to `isCreditEligible`.' }
+        wasCreditEligible: { type: boolean, description: 'For a renewal: whether this person could get a tax credit in the year of `currentPlan`. Defaults to true if that plan is Silver 73, 87, or 94 or has zero cost sharing, and otherwise to `isCreditEligible`.' }
         isPregnant: { type: boolean, description: 'The state''s Medicaid limit for pregnancy then applies to this person, with a household that is one larger. The household size for the credit stays the same. With a `currentPlan`, she keeps her credit unless you set her `program`.' }
         usesTobacco: { type: boolean }
         isTribalMember: { type: boolean, description: A member of a federally recognized tribe or an Alaska Native corporation shareholder. }
@@ -3565,11 +3565,11 @@ components:
         alternatives:
           type: array
           maxItems: 3
-          description: Plans to switch to, each once, from at least two insurers if there are two. They are not recommendations.
+          description: Plans to switch to, each once, from at least two insurers if there are two.
           items:
             type: object
             additionalProperties: false
-            required: [rules, item]
+            required: [rules, isBestChoice, item]
             properties:
               rules:
                 type: array
@@ -3577,7 +3577,13 @@ components:
                 description: >-
                   The rules by which this plan was chosen. The first three are the lowest expected cost, or without one the lowest
                   premium, among the plans of the same metal level that cover about as much, including the household's drugs. The
-                  others are as in `picks`.
+                  others are as in `picks`. It may be empty for the best choice.
+              isBestChoice:
+                type: boolean
+                description: >-
+                  True for at most one plan. It saves more than $250 in expected cost against the successor, costs no more in a bad
+                  year or at worst, and keeps the household's drugs covered, and no other plan beats it in that way. Without a
+                  successor, it is the similar plan, or one that beats that. It knows nothing about doctors.
               item: { $ref: '#/components/schemas/QuoteItem' }
               monthlySaving: { type: number, format: double, description: The successor's `netPremium` minus this plan's. Negative if this plan costs more. }
               yearlySaving: { type: number, format: double, description: The same for `expectedYearlyCost`. }
@@ -3595,10 +3601,19 @@ components:
             variant: { type: string, example: '06' }
             planType: { type: string }
             isHsaEligible: { type: boolean }
+            deductible: { $ref: '#/components/schemas/Dollars', description: For the people of the quoted year. }
             premium: { $ref: '#/components/schemas/Dollars' }
             credit: { $ref: '#/components/schemas/Dollars' }
             netPremium: { $ref: '#/components/schemas/Dollars' }
             subsidy: { $ref: '#/components/schemas/Subsidy' }
+        carriedOver:
+          type: object
+          description: What the current plan shows about the household, where the request does not say. The whole quote assumes it, and `notes` has it in words.
+          additionalProperties: false
+          properties:
+            tribalMembers: { type: array, items: { type: integer, format: int32 }, description: 'The positions in `people` of those who count as `isTribalMember`, because of variant 02 or 03.' }
+            withoutProgram: { type: array, items: { type: integer, format: int32 }, description: 'The positions of those whose `program` counts as `none`, because of variant 02, 04, 05 or 06.' }
+            hasCatastrophicExemption: { type: boolean, description: 'True if someone had the catastrophic plan at 30 or older. They need the exemption again.' }
         drugs:
           type: array
           description: How the coverage of each drug changes in the successor. `notes` has the same in words.

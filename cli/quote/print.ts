@@ -9,11 +9,12 @@ import { type CoverageStart, findCoverageStart } from '../../src/plan/enrollment
 import { roundEstimate } from '../../src/plan/expected/notes.ts';
 import { findSituation } from '../../src/plan/quote/situation.ts';
 import { describeSource, warnIfYearIsOver } from '../../src/plan/quote/source.ts';
-import type { Alternative, Note, Quote, QuoteItem, QuoteRequest, Renewal } from '../../src/plan/types.ts';
+import type { Conclusion } from '../../src/plan/renewal/conclusion.ts';
+import type { Alternative, Note, Quote, QuoteItem, QuoteRequest } from '../../src/plan/types.ts';
 import { describeByIncome } from './by-income.ts';
 import { describeDrugs } from './drugs.ts';
 import { describeSituation, describeStart, toPeriod } from './headline.ts';
-import { describeRenewal, describeSavings } from './renewal.ts';
+import { concludeQuote, describeRenewal, describeSavings } from './renewal.ts';
 import { toDollarsAndCents, toLevel, toTable, width } from './table.ts';
 
 /** These notes can change what a household should do, so they stand above the plans. */
@@ -118,6 +119,7 @@ function describePlans(
   const shown =
     items.length === total ? '' : `, of which ${items.length} ${items.length === 1 ? 'is' : 'are'} shown`;
   const notes = assumptions.filter(({ text }) => !headline.includes(text));
+  const conclusion = concludeQuote(request, quote);
   const above = [
     `${countyName}, ${planYear}: ${count(total, 'plan')}${shown}.`,
     `The plans are ${origin}.`,
@@ -126,7 +128,7 @@ function describePlans(
     subsidy?.detail,
     ...describeStart(request, quote, start),
     ...notes.filter(isDecisive).map(({ text }) => text),
-    ...describeRenewal(request, quote, now),
+    ...describeRenewal(conclusion, quote, now),
   ];
   const hasExpectedCost = assumptions.some(({ code }) => code === 'expected-cost');
   const below = [
@@ -147,7 +149,7 @@ function describePlans(
   return [
     ...wrap(above, ''),
     '',
-    ...(renewal ? describeChoices(renewal, period) : []),
+    ...describeChoices(renewal?.item, conclusion, period),
     ...(picks.length > 0
       ? ['Plans to start with:', ...picks.flatMap((pick, at) => describePick(pick, at, period)), '']
       : []),
@@ -183,10 +185,18 @@ function describePick({ lowest, isReducedSilver, item }: Pick, at: number, perio
   return describePlan(item, period, `${at + 1}. `, reasons);
 }
 
-function describeChoices({ item, alternatives = [] }: Renewal, period: string): string[] {
-  const others = alternatives.flatMap((each, at) =>
-    describePlan(each.item, period, `${at + 1}. `, [nameRules(each.rules)], describeSavings(each, period)),
-  );
+function describeChoices(
+  item: QuoteItem | undefined,
+  conclusion: Conclusion | undefined,
+  period: string,
+): string[] {
+  const others = (conclusion?.options ?? []).flatMap((each, at) => {
+    const reasons = [
+      each === conclusion?.option && 'The best choice.',
+      each.rules.length > 0 && nameRules(each.rules),
+    ];
+    return describePlan(each.item, period, `${at + 1}. `, reasons, describeSavings(each, period));
+  });
   return [
     ...(item ? ['If you do nothing:', ...describePlan(item, period, '   '), ''] : []),
     ...(others.length > 0

@@ -2,27 +2,28 @@
 
 import { findToday } from '../../src/lib/days.ts';
 import { toDollars } from '../../src/plan/care/cost-sharing.ts';
-import { roundToTen } from '../../src/plan/money.ts';
-import { conclude } from '../../src/plan/renewal/conclusion.ts';
+import { type Conclusion, conclude, isFromCurrentServer } from '../../src/plan/renewal/conclusion.ts';
 import { describeConclusion } from '../../src/plan/renewal/conclusion-words.ts';
-import type { Alternative, Quote, QuoteRequest } from '../../src/plan/types.ts';
+import type { Option } from '../../src/plan/renewal/option.ts';
+import type { Quote, QuoteRequest } from '../../src/plan/types.ts';
 
-export function describeRenewal(request: QuoteRequest, quote: Quote, now: Date): string[] {
+/** Returns undefined without a renewal, or if an earlier version of the server has named no best choice. */
+export function concludeQuote(request: QuoteRequest, quote: Quote): Conclusion | undefined {
   const { renewal } = quote;
-  // An earlier version of the server sends no alternatives.
-  if (renewal?.alternatives === undefined) return renewal ? [renewal.detail] : [];
-  const renewed = { ...quote, renewal };
-  const { title, text } = describeConclusion(conclude(request, renewed), renewed, findToday(now));
+  return renewal && isFromCurrentServer(renewal) ? conclude(request, { ...quote, renewal }) : undefined;
+}
+
+export function describeRenewal(conclusion: Conclusion | undefined, quote: Quote, now: Date): string[] {
+  const { renewal } = quote;
+  if (renewal === undefined) return [];
+  if (conclusion === undefined) return [renewal.detail, 'For advice on switching, upgrade the server.'];
+  const { title, text } = describeConclusion(conclusion, { ...quote, renewal }, findToday(now));
   return [...(text.includes(renewal.detail) ? [] : [renewal.detail]), `${title} ${text}`.trim()];
 }
 
-export function describeSavings(
-  { monthlySaving, yearlySaving }: Alternative,
-  period: string,
-): string | undefined {
+export function describeSavings({ monthlySaving, yearlySaving }: Option, period: string): string | undefined {
   if (monthlySaving === undefined) return undefined;
   const compare = (saving: number) => `${toDollars(Math.abs(saving))} ${saving < 0 ? 'more' : 'less'}`;
-  const year =
-    yearlySaving === undefined ? '' : `, and about ${compare(roundToTen(yearlySaving))} ${period} with care`;
+  const year = yearlySaving === undefined ? '' : `, and about ${compare(yearlySaving)} ${period} with care`;
   return `Against doing nothing: ${compare(monthlySaving)} a month${year}.`;
 }

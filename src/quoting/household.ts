@@ -10,6 +10,7 @@ import { isYearOver } from '../plan/quote/source.ts';
 import { withoutMixing } from '../plan/rating/fictional.ts';
 import type { Market } from '../plan/rating/market.ts';
 import type { RateCard } from '../plan/rating/rate-card.ts';
+import { carryOver } from '../plan/renewal/carried-over.ts';
 import { listPreviousPlans, renew } from '../plan/renewal/renewal.ts';
 import { isSubsidized } from '../plan/subsidy/applicants.ts';
 import { law } from '../plan/subsidy/law.ts';
@@ -49,7 +50,8 @@ export async function quoteHousehold(markets: Markets, request: QuoteRequest): P
   const previousPlans = request.include?.includes('previousPlans')
     ? listPreviousPlans(request, await readBefore())
     : undefined;
-  return { ...quote(request, market, place, law, drugs), renewal, previousPlans };
+  const known = carryOver(request, renewal?.carriedOver);
+  return { ...quote(known, market, place, law, drugs), renewal, previousPlans };
 }
 
 async function readQuotedMarket(

@@ -51,6 +51,7 @@ test.each([
     calm,
     { client: { stated: [{ column: 'Premium', kinds: ['premium'], amounts: [900] }] } },
   ],
+  ['needs-checking', cheaper(400), { people: [{ age: 40, program: 'medicaid' }] }],
   ['large-saving', cheaper(510), {}],
   ['no-action', cheaper(511), {}],
   ['large-change', [plan('A1', 600), plan('B1', 600)], {}],

@@ -8,6 +8,7 @@ import {
   largeAmount,
   namePlan,
 } from '../../plan/renewal/conclusion-words.ts';
+import { losesPlan } from '../../plan/renewal/switching.ts';
 import { describeDeclining } from './decline-ichra.ts';
 import { describeCanceled, describeEnrolled } from './new-policy-words.ts';
 import type { Renewed } from './renew-book.ts';
@@ -42,9 +43,11 @@ export interface Group extends Lines {
   readonly rows: readonly Renewed[];
 }
 
-/** For a month, in premium or in expected cost. */
-const toSaving = ({ option }: Conclusion): number =>
-  Math.max(option?.monthlySaving ?? 0, (option?.yearlySaving ?? 0) / (option?.item.months ?? 12));
+/** For a month. Covering a specialty drug is worth more than any amount that can be named. */
+const toSaving = ({ saving, option }: Conclusion): number =>
+  saving?.kind === 'drug'
+    ? Number.MAX_SAFE_INTEGER
+    : (saving?.amount ?? 0) / (saving?.kind === 'total' ? (option?.item.months ?? 12) : 1);
 
 /** Returns why the file may have been misread for a client who was quoted all the same. */
 export const listDoubts = ({ client, quote }: Renewed): string[] => [
@@ -59,6 +62,12 @@ export function findGroup(row: Renewed): GroupName {
   if (quote === undefined) return 'needs-checking';
   if (conclusion === undefined) return 'no-plan';
   const { kind, increase, changes } = conclusion;
+  if (kind === 'program')
+    return conclusion.lostCredit
+      ? 'credit-lost'
+      : losesPlan(quote.renewal)
+        ? 'plan-ending'
+        : 'needs-checking';
   if (kind === 'insurer-leaves') return 'insurer-leaving';
   if (kind === 'medicare') return 'turning-65';
   if (kind === 'credit-lost') return 'credit-lost';

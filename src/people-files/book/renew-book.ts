@@ -6,8 +6,8 @@ import { findCoverageStart } from '../../plan/enrollment/coverage-start.ts';
 import type { Day } from '../../plan/enrollment/periods.ts';
 import { parseObjectId, splitVariant, toObjectId, toShownId } from '../../plan/id.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
-import { type Conclusion, conclude } from '../../plan/renewal/conclusion.ts';
-import { findSwitching, findSwitchStart } from '../../plan/renewal/switching.ts';
+import { type Conclusion, conclude, isFromCurrentServer } from '../../plan/renewal/conclusion.ts';
+import { findSwitching, findSwitchStart, losesPlan } from '../../plan/renewal/switching.ts';
 import { isCreditEligible } from '../../plan/subsidy/applicants.ts';
 import type { Quote, QuoteRequest } from '../../plan/types.ts';
 import type { NewPolicy } from './client.ts';
@@ -73,10 +73,10 @@ export async function renewBook(
     };
     const likely = findStart(statesByPlace.get(place) ?? '', false);
     const row = await renewFrom(client, likely);
-    const { quote, conclusion } = row;
+    const { quote } = row;
     if (quote === undefined) return row;
     statesByPlace.set(place, quote.state);
-    const isPlanLost = conclusion?.mustChoose || quote.renewal?.hasInsurerLeft === true;
+    const isPlanLost = losesPlan(quote.renewal);
     const start = findStart(quote.state, isPlanLost);
     const renewed = start === likely ? row : await renewFrom(client, start);
     return {
@@ -122,9 +122,7 @@ export async function renewBook(
     if ('refusal' in quote) return fail(quote.refusal);
     const { renewal } = quote;
     if (renewal === undefined) return fail('The answer has no renewal.');
-    // An earlier version of the server sends none.
-    if (renewal.alternatives === undefined)
-      return fail('The answer has no alternatives. Upgrade the server.');
+    if (!isFromCurrentServer(renewal)) return fail('The answer names no best choice. Upgrade the server.');
     const birthDates = client.members.map(({ birthDate }) => birthDate);
     const previous = preferStated(client.stated, renewal.previous);
     return {

@@ -87,6 +87,9 @@ export interface RenewalNoteValues {
   'same-eligibility': None;
   'different-people': { agesBefore: string; ages: string };
   'new-offer': None;
+  'kept-tribal': None;
+  'kept-no-program': None;
+  'needs-exemption': None;
   'turns-26': None;
   'turns-65': None;
 }

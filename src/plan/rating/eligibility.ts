@@ -10,7 +10,7 @@ import {
 } from './premium.ts';
 import type { PlanCard, RateCard } from './rate-card.ts';
 
-const catastrophicAgeLimit = 30;
+export const catastrophicAgeLimit = 30;
 
 /** @param hasExemption a hardship or affordability exemption, which opens catastrophic plans to all ages (45 CFR 156.155) */
 export function isOfferedTo(

@@ -3,9 +3,12 @@ import { toLongDay } from '../../lib/days.ts';
 import { toDollars } from '../care/cost-sharing.ts';
 import { nameMonths } from '../care/months.ts';
 import { splitName } from '../plan-name.ts';
+import { programNames } from '../subsidy/program-names.ts';
 import type { QuoteItem } from '../types.ts';
-import type { Change, Conclusion, LostCredit, Option, RenewalQuote } from './conclusion.ts';
+import type { Change, Conclusion, LostCredit, RenewalQuote } from './conclusion.ts';
 import type { NewToMedicare } from './medicare.ts';
+import type { Loss, Option } from './option.ts';
+import { losesPlan } from './switching.ts';
 
 export interface Lines {
   readonly title: string;
@@ -14,8 +17,6 @@ export interface Lines {
 
 /** From here on, a difference in the monthly premium is large. */
 export const largeAmount = 50;
-
-const losses = { 'out-of-network': 'It is not a PPO.', hsa: 'It is not HSA-eligible.' } as const;
 
 const join = (...sentences: (string | false | undefined)[]): string => sentences.filter(Boolean).join(' ');
 
@@ -29,28 +30,41 @@ export function describeConclusion(
   today: string,
   names: readonly string[] = [],
 ): Lines {
-  const { kind, option, medicare, lostCredit, mustChoose, changes } = conclusion;
+  const { title, text } = describeAdvice(conclusion, quote, today, names);
+  return { title, text: join(text, ...conclusion.assumed.map(({ code }) => assumptions[code])) };
+}
+
+const assumptions: Readonly<Record<string, string>> = {
+  'kept-tribal': 'Their plan shows tribal membership.',
+  'kept-no-program': 'Their plan shows that they had no Medicare or Medicaid: confirm that this still holds.',
+};
+
+function describeAdvice(
+  conclusion: Conclusion,
+  quote: RenewalQuote,
+  today: string,
+  names: readonly string[],
+): Lines {
+  const { kind, option, medicare, lostCredit, changes } = conclusion;
   const { renewal } = quote;
-  const plan =
-    option && join(`${namePlan(option.item, option.premium)}.`, ...option.losses.map((loss) => losses[loss]));
-  const saving = option && describeSaving(option);
+  const plan = option && describeOption(option);
+  const saving = describeSaving(conclusion);
   const toMedicare = medicare.length > 0 ? describeMedicare(conclusion, quote, today, names) : undefined;
   const toCredit = lostCredit && describeLostCredit(lostCredit);
-  const change = changes[0] && describeChange(changes[0], quote);
-  const ending = mustChoose && 'The plan ends, too.';
+  const [change, ...otherChanges] = changes.map((each) => describeChange(each, quote));
+  const ending = losesPlan(renewal) && 'The plan ends, too.';
   const nearMiss = toCredit === undefined && describeNearMiss(quote);
   switch (kind) {
+    case 'program':
+      return {
+        title: `Apply for ${namePrograms(quote)}.`,
+        text: join('They probably qualify.', toCredit?.title, ending),
+      };
     case 'insurer-leaves':
     case 'plan-ends':
       return {
         title: describeReplacement(option),
-        text: join(
-          plan,
-          toMedicare?.title,
-          toCredit?.title,
-          nearMiss,
-          toCredit === undefined && changes.includes('credit-gained') && change,
-        ),
+        text: join(plan, saving, toMedicare?.title, toCredit?.title, nearMiss, change, ...otherChanges),
       };
     case 'medicare':
     case 'credit-lost': {
@@ -61,7 +75,8 @@ export function describeConclusion(
         conclusion.now !== undefined &&
         `Without its credit, the plan renews at ${toDollars(conclusion.now)} a month.`;
       const isCreditNews = toMedicare !== undefined && lostCredit?.bound !== undefined;
-      return { title, text: join(text, isCreditNews && toCredit?.title, ending, saving, unpaid) };
+      const credit = isCreditNews && toCredit?.title;
+      return { title, text: join(text, credit, ending, saving, plan, unpaid, change, ...otherChanges) };
     }
     case 'unknown':
       return renewal.premium === undefined
@@ -71,19 +86,18 @@ export function describeConclusion(
             text: `The plan renews at ${toDollars(renewal.premium)} a month before any credit.`,
           };
     case 'switch':
-      return {
-        title: saving ?? '',
-        text: join(
-          plan,
-          !(changes[0] === 'unused-reductions' && option?.isOtherLevel && option.item.variant !== '01') &&
-            change,
-          nearMiss,
-        ),
-      };
-    case 'stay':
-      return change
-        ? { title: change, text: join(describePremium(conclusion), nearMiss) }
-        : { title: describePremium(conclusion), text: join('No similar plan saves much.', nearMiss) };
+      return { title: saving ?? '', text: join(plan, change, ...otherChanges, nearMiss) };
+    case 'stay': {
+      const sentences = [
+        change,
+        describePremium(conclusion),
+        ...otherChanges,
+        describeStaying(conclusion),
+        nearMiss,
+      ];
+      const [title, ...rest] = sentences.filter(Boolean);
+      return { title: join(title), text: join(...rest) };
+    }
   }
 }
 
@@ -95,23 +109,43 @@ export function namePlan({ planName, objectId, issuer }: QuoteItem, premium: num
   return `${name}${from}${premium === undefined ? '' : `, ${toDollars(premium)}`}`;
 }
 
-/** The premium is certain, so it is named unless most of the saving is in care. */
-export const savesInPremium = ({
-  item: { months = 12 },
-  monthlySaving = 0,
-  yearlySaving = 0,
-}: Option): boolean =>
-  monthlySaving >= largeAmount ||
-  (monthlySaving > 0 && 2 * months * monthlySaving >= yearlySaving && yearlySaving < months * largeAmount);
+function describeOption({ item, premium, losses, heldDeductible }: Option): string {
+  const texts: Record<Loss, string> = {
+    deductible: `The deductible rises from ${toDollars(heldDeductible)} to ${toDollars(item.deductible)}.`,
+    network: 'Check their doctors.',
+    'out-of-network': 'It is not a PPO.',
+    hsa: 'It is not HSA-eligible.',
+  };
+  return join(`${namePlan(item, premium)}.`, ...losses.map((loss) => texts[loss]));
+}
 
-function describeSaving(option: Option): string | undefined {
-  const { monthlySaving, yearlySaving, isOtherLevel, item } = option;
-  if (monthlySaving === undefined) return undefined;
-  const switching = isOtherLevel ? `Switching to ${nameLevel(item)}` : 'Switching';
-  const period = item.months === undefined ? 'a year' : `for ${nameMonths(item.months)}`;
-  return savesInPremium(option)
-    ? `${switching} saves ${toDollars(monthlySaving)} a month.`
-    : `${switching} saves about ${toDollars(yearlySaving)} ${period}, counting care.`;
+const namePeriod = ({ months }: QuoteItem): string =>
+  months === undefined ? 'a year' : `for ${nameMonths(months)}`;
+
+function describeSaving({ saving, option }: Conclusion): string | undefined {
+  if (saving === undefined || option === undefined) return undefined;
+  if (saving.kind === 'drug') return 'The plan does not cover a costly drug of theirs.';
+  const switching = option.isOtherLevel ? `Switching to ${nameLevel(option.item)}` : 'Switching';
+  return saving.kind === 'premium'
+    ? `${switching} saves ${toDollars(saving.amount)} a month.`
+    : `${switching} saves about ${toDollars(saving.amount)} ${namePeriod(option.item)}, counting care.`;
+}
+
+function describeStaying({ cheaper }: Conclusion): string {
+  if (cheaper === undefined) return 'No other plan saves much.';
+  const { item, premium, yearlySaving, worstCaseIncrease = 0 } = cheaper.option;
+  const saves = yearlySaving
+    ? `saves about ${toDollars(yearlySaving)} ${namePeriod(item)} on average`
+    : 'costs less';
+  const drawbacks = {
+    drugs: 'may not cover one of their drugs',
+    risk:
+      worstCaseIncrease > 0
+        ? `costs ${toDollars(worstCaseIncrease)} more at worst`
+        : 'costs more in a bad year',
+    unknown: 'may cover less',
+  };
+  return `${namePlan(item, premium)}, ${saves}, but ${drawbacks[cheaper.drawback]}.`;
 }
 
 const nameLevel = ({ variantLabel, metalLevel = 'another plan' }: QuoteItem): string =>
@@ -135,8 +169,10 @@ function describeChange(change: Change, { renewal, subsidy, assumptions }: Renew
   const risk =
     typeof distance === 'number' ? `, but income is only ${toDollars(distance)} under the limit` : '';
   const texts: Record<Change, string> = {
+    'needs-exemption': 'Their catastrophic plan needs a new hardship or affordability exemption.',
     'other-insurer': `Doing nothing moves them to ${renewal.issuer ?? 'another insurer'}.`,
     'drug-dropped': 'The plan stops covering one of their drugs.',
+    'costly-drug': 'The plan does not cover a costly drug of theirs.',
     'different-people': 'Who is on the plan changes.',
     'turns-26': 'A child of 26 needs a policy of their own.',
     'weaker-reductions': `Cost-sharing reductions ${renewal.item?.variant === '01' ? 'end' : `drop to ${renewal.item?.variantLabel}`}.`,
@@ -146,12 +182,14 @@ function describeChange(change: Change, { renewal, subsidy, assumptions }: Renew
   return texts[change];
 }
 
+function namePrograms({ people }: RenewalQuote): string {
+  const names = people.flatMap(({ program }) => (program === 'none' ? [] : programNames[program]));
+  return [...new Set(names)].join(' and ');
+}
+
 function describeLostCredit({ amount, reason, bound }: LostCredit): Lines {
   const lost = `The credit of ${toDollars(amount)} a month ends.`;
-  if (bound === undefined)
-    return reason === 'other-program'
-      ? { title: 'Apply for Medicaid or the state’s program.', text: `They probably qualify. ${lost}` }
-      : { title: lost, text: '' };
+  if (bound === undefined) return { title: lost, text: '' };
   const { income, distance, credit } = bound;
   if (reason === 'income-too-low')
     return {

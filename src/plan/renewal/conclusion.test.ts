@@ -1,10 +1,10 @@
 import { expect, test } from 'bun:test';
 import { keepsDrugs } from '../drugs/changes.ts';
 import { makeDrugData, statin, thinner } from '../drugs/drugs.fixture.ts';
-import { conclude } from './conclusion.ts';
+import { conclude, isFromCurrentServer } from './conclusion.ts';
 import { describeConclusion } from './conclusion-words.ts';
 import { findMedicareDates } from './medicare.ts';
-import { askRenewal, plan, toTestId } from './renewal.fixture.ts';
+import { askRenewal, limits, plan, toTestId } from './renewal.fixture.ts';
 
 const own = plan('A1', 600);
 const listed = ({ renewal }) => renewal.alternatives.map(({ rules, item }) => [item.planName, ...rules]);
@@ -25,7 +25,10 @@ test('names a similar plan first, then the same insurer, with what each saves', 
   expect(quote.renewal.item).toMatchObject({ planName: 'A1', deductible: 2000, worstCase: 16_200 });
   expect(quote.renewal.alternatives[0]).toMatchObject({ monthlySaving: 100, yearlySaving: 1200 });
   expect(found).toMatchObject({ kind: 'switch', before: 550, now: 600, increase: 50 });
-  expect([found.title, found.text]).toEqual(['Switching saves $100 a month.', 'B1, $500.']);
+  expect([found.title, found.text]).toEqual([
+    'Switching saves $100 a month.',
+    'B1, $500. Check their doctors.',
+  ]);
 });
 
 test('has alternatives of two insurers, even if one insurer has all the cheapest plans', () => {
@@ -43,17 +46,20 @@ test.each([
     { planCostShares: { deductible: 9000, outOfPocketLimit: 9000 } },
   ],
   ['a much higher maximum', tight, { planCostShares: { deductible: 0, outOfPocketLimit: 4400 } }],
-])('a cheaper plan with %s is not similar, and no reason to switch', (_, held, other) => {
-  const { quote, kind } = tell([plan('A1', 600, held), plan('B1', 550, other)]);
-  expect([listed(quote).flat().includes('similar'), kind]).toEqual([false, 'stay']);
+])('a cheaper plan with %s is not similar', (_, held, other) => {
+  const { quote } = tell([plan('A1', 600, held), plan('B1', 550, other)]);
+  expect(listed(quote).flat()).not.toContain('similar');
 });
 
 test.each([
-  [{ attributes: { hsaEligible: 'Yes' } }, 'B1, $500. It is not HSA-eligible.'],
-  [{ planType: 'PPO' }, 'B1, $500. It is not a PPO.'],
-])('says what switching gives up: %j', (held, text) => {
-  expect(tell([plan('A1', 600, held), plan('B1', 500)]).text).toBe(text);
-  expect(tell([plan('B1', 500)], {}, { current: held }).text).toBe(text);
+  [[], {}, {}],
+  [['hsa'], { attributes: { hsaEligible: 'Yes' } }, { metalLevel: 'Gold' }],
+  [['network'], {}, { planType: 'EPO' }],
+  [['network', 'out-of-network'], { planType: 'PPO' }, {}],
+  [['deductible'], limits(1999, 9000), {}],
+])('a switch gives up %j, against the successor or else the current plan', (losses, held, other) => {
+  expect(tell([plan('A1', 600, held), plan('A2', 400, other)]).option.losses).toEqual(losses);
+  expect(tell([plan('A2', 400, other)], {}, { current: held }).option.losses).toEqual(losses);
 });
 
 test.each([
@@ -79,13 +85,57 @@ test("a plan that lacks one of the household's drugs is not similar, also where 
 });
 
 test.each([
-  ['a higher level that is no worse', 'switch', 'Gold', 500, 0, 3000],
-  ['a lower level', 'stay', 'Bronze', 500, 0, 3000],
-  ['a higher worst case', 'stay', 'Gold', 590, 0, 9500],
-  ['higher costs for care', 'stay', 'Gold', 300, 9000, 9000],
-])('a cheaper plan with %s leads to: %s', (_, kind, metalLevel, rate, deductible, outOfPocketLimit) => {
-  const other = plan('B1', rate, { metalLevel, planCostShares: { deductible, outOfPocketLimit } });
-  expect(tell([own, other])).toMatchObject({ kind, hasCheaper: true });
+  ['a higher worst case', 'Platinum', 560, limits(0, 9500)],
+  ['a higher bad year', 'Bronze', 300, limits(9000, 9000)],
+])('a cheaper plan with %s is no reason to switch', (_, metalLevel, rate, shares) => {
+  const held = plan('A1', 600, { metalLevel: 'Platinum', ...limits(0, 9000) });
+  const found = tell([held, plan('B1', rate, { metalLevel, ...shares })]);
+  expect([found.kind, found.cheaper?.drawback]).toEqual(['stay', 'risk']);
+});
+
+test('the best choice is among the alternatives, although it wins no other rule', () => {
+  const bronze = (name, rate, most) => plan(name, rate, { metalLevel: 'Bronze', ...limits(3000, most) });
+  const now = [plan('A1', 600, limits(2000, 5000)), bronze('B1', 300, 10_000), bronze('C1', 450, 5500)];
+  const { option } = tell([...now, bronze('D1', 420, 10_000)]);
+  expect([option.item.planName, option.rules]).toEqual(['C1', []]);
+});
+
+test('among plans that cost about the same, the best choice keeps the insurer', () => {
+  const choose = (rate) => tell([own, plan('A2', rate), plan('B1', 500)]).option.item.planName;
+  expect([520, 521].map(choose)).toEqual(['A2', 'B1']);
+});
+
+test('without an estimate, only a similar plan can be the best choice', () => {
+  const now = [own, plan('B1', 300, { metalLevel: 'Bronze' }), plan('C1', 500)];
+  expect(tell(now, { include: [] })).toMatchObject({ saving: { kind: 'premium', amount: 100 } });
+});
+
+test("a successor that lacks the household's variant is not beaten by its overstated costs", () => {
+  const now = [plan('A1', 600, { metalLevel: 'Silver' }), plan('B1', 600), plan('C1', 600)];
+  const { kind, cheaper } = tell(now, { income: 20_000 });
+  expect([kind, cheaper.drawback]).toEqual(['stay', 'unknown']);
+});
+
+test('no amount is named that rests on the typical price of a specialty drug', () => {
+  const people = [{ age: 40, drugs: [{ rxcui: thinner }] }];
+  const [lacking, covering] = [[[statin, 'GENERIC']], [[thinner, 'SPECIALTY']]];
+  const tellWith = (list) => {
+    const drugs = makeDrugData({
+      [toTestId('A1')]: lacking,
+      [toTestId('B1')]: list,
+      [toTestId('C1')]: covering,
+    });
+    return tell([own, plan('B1', 500), plan('C1', 9000)], { people }, { drugs });
+  };
+  const { saving, option } = tellWith(covering);
+  expect([saving, option.yearlySaving]).toEqual([{ kind: 'drug' }, undefined]);
+  const same = tellWith(lacking);
+  expect([same.saving, same.changes]).toEqual([{ kind: 'premium', amount: 100 }, ['costly-drug']]);
+});
+
+test("an earlier server's answer is no reason to stay", () => {
+  const answers = [{}, { alternatives: [{ rules: [] }] }, askRenewal([own]).quote.renewal];
+  expect(answers.map(isFromCurrentServer)).toEqual([false, false, true]);
 });
 
 test('a silver plan that is not stored with the reductions of the household is not similar', () => {
@@ -120,7 +170,7 @@ test("where the insurer leaves, a similar plan is compared with today's premium,
 test('an unknown credit gives no saving and no price', () => {
   const { quote, ...found } = tell([own, plan('B1', 500)], { income: 30_000 }, { isDeclared: false });
   expect(quote.renewal.alternatives[0].monthlySaving).toBeUndefined();
-  expect(found).toMatchObject({ kind: 'unknown', lostCredit: undefined, option: { premium: undefined } });
+  expect(found).toMatchObject({ kind: 'unknown', lostCredit: undefined, option: undefined });
 });
 
 test.each([
@@ -161,7 +211,7 @@ test('says when Medicare can start, and names no other plan if everyone moves to
     tell(now, { people }, { birthDates: [undefined, '1962-06-15'], names: ['Al', 'Nora'] }),
   ).toMatchObject({
     title: 'Renew, then Medicare for Nora.',
-    text: 'It can start June 1, 2027. Sign-up opens March 1, 2027. Switching saves $200 a month.',
+    text: 'It can start June 1, 2027. Sign-up opens March 1, 2027. Switching saves $200 a month. B1, $1,000. Check their doctors.',
   });
   expect(tell([plan('B1', 500)], { people: [{ age: 64 }] }, { birthDates: ['1962-01-20'] })).toMatchObject({
     kind: 'medicare',

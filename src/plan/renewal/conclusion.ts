@@ -1,57 +1,58 @@
 /**
- * What a renewal comes to, as a kind and its amounts. The finder, the terminal and a broker's book word it. Amounts are
- * rounded as lists show them, so that a saving is the difference of the two prices next to it. Unknown ones are undefined.
+ * What to advise a renewing household, and which amounts may be named. The finder, the terminal and a broker's book only put
+ * it into words. Amounts are rounded as lists show them, so that a saving is the difference of the two prices next to it. An
+ * amount that is unknown, or too rough to name, is undefined.
  */
 
-import { keepsDrugs } from '../drugs/changes.ts';
-import { toWholeWorstCase } from '../drugs/notes.ts';
-import { roundEstimate } from '../expected/notes.ts';
-import { nearLowestCost } from '../expected/year-costs.ts';
+import { lacksSpecialtyDrug } from '../drugs/notes.ts';
 import { toMetal } from '../kind.ts';
-import { fromCents, roundToTen } from '../money.ts';
 import { isSubsidized, needsCoverage } from '../subsidy/applicants.ts';
-import type { Alternative, Quote, QuoteItem, QuoteRequest, Renewal, Subsidy } from '../types.ts';
+import type { Note, Quote, QuoteRequest, Renewal, Subsidy } from '../types.ts';
+import { carryOver } from './carried-over.ts';
+import { type Drawback, findDrawback, isCheaper } from './comparison.ts';
 import { listNewToMedicare, type NewToMedicare } from './medicare.ts';
+import { findSaving, type Option, round, type Saving, subtract, toOption } from './option.ts';
+import { losesPlan, mustChoose } from './switching.ts';
 
 export type RenewalQuote = Quote & { readonly renewal: Renewal };
 
 export interface Conclusion {
   /**
-   * The most urgent that applies. `unknown`: the successor or its premium is not known. `switch`: another plan saves more
-   * than the estimate's error. The facts below are there whatever the kind.
+   * The most urgent that applies. `program`: everyone probably qualifies for Medicaid or another public program.
+   * `unknown`: the successor or its premium is not known. `switch`: another plan beats it.
+   * The facts below are there whatever the kind.
    */
-  readonly kind: 'insurer-leaves' | 'medicare' | 'credit-lost' | 'plan-ends' | 'unknown' | 'switch' | 'stay';
+  readonly kind:
+    | 'program'
+    | 'insurer-leaves'
+    | 'medicare'
+    | 'credit-lost'
+    | 'plan-ends'
+    | 'unknown'
+    | 'switch'
+    | 'stay';
   /** Monthly premiums after the credit: today's, the successor's, and the difference. */
   readonly before: number | undefined;
   readonly now: number | undefined;
   readonly increase: number | undefined;
   /** Whether no plan follows, so that the household must choose one. */
   readonly mustChoose: boolean;
-  /** The alternative to name: one that saves, or the closest where the successor has no known premium. */
+  /** The plans to show besides the successor, starting with `option` or the `cheaper` one. */
+  readonly options: readonly Option[];
+  /** The plan to advise: the one that beats the successor, or the best choice if there is nothing to beat. */
   readonly option: Option | undefined;
-  /** Whether any alternative saves more than the estimate's error, even one that covers less. */
-  readonly hasCheaper: boolean;
+  /** What that plan saves against the successor. */
+  readonly saving: Saving | undefined;
+  /** If no plan is advised: one that costs less on average, and why that is not enough. */
+  readonly cheaper: { readonly option: Option; readonly drawback: Drawback } | undefined;
   readonly medicare: readonly NewToMedicare[];
   /** Whether everyone on the plan can have Medicare by January 1, so that no other plan matters. */
   readonly isAllMedicare: boolean;
   readonly lostCredit: LostCredit | undefined;
   /** What else would surprise a household that does nothing, the weightiest first. */
   readonly changes: readonly Change[];
-}
-
-export interface Option {
-  readonly item: QuoteItem;
-  readonly isSimilar: boolean;
-  /** Whether its metal level differs from the successor's, or else from the current plan's. */
-  readonly isOtherLevel: boolean;
-  /** What no estimate counts: a PPO's coverage out of network, and an HSA within a metal level. */
-  readonly losses: readonly ('out-of-network' | 'hsa')[];
-  readonly premium: number | undefined;
-  /** Against today's premium. */
-  readonly increase: number | undefined;
-  /** Against the successor: a month in premium, and all of the quote's months in expected cost. Only the first can be negative. */
-  readonly monthlySaving: number | undefined;
-  readonly yearlySaving: number | undefined;
+  /** The renewal's notes on what the prices assume because of the current plan. */
+  readonly assumed: readonly Note[];
 }
 
 export interface LostCredit {
@@ -68,21 +69,19 @@ export interface LostCredit {
 }
 
 export type Change =
+  | 'needs-exemption'
   | 'other-insurer'
   | 'drug-dropped'
+  | 'costly-drug'
   | 'different-people'
   | 'turns-26'
   | 'weaker-reductions'
   | 'credit-gained'
   | 'unused-reductions';
 
-/** A smaller difference in a year's expected cost is within the estimate's error. */
-const minSaving = fromCents(nearLowestCost);
-
-const round = (dollars: number | undefined) => dollars && Math.round(dollars);
-const subtract = (a: number | undefined, b: number | undefined) =>
-  a === undefined || b === undefined ? undefined : a - b;
-const toExpected = (item: QuoteItem | undefined) => item && roundEstimate(item.expectedYearlyCost, item);
+/** Earlier versions of the server name no best choice, which would look like a reason to stay. */
+export const isFromCurrentServer = ({ alternatives }: Partial<Renewal>): boolean =>
+  alternatives?.every(({ isBestChoice }) => isBestChoice !== undefined) === true;
 
 /** @param birthDates of the request's people, where they are known */
 export function conclude(
@@ -90,99 +89,65 @@ export function conclude(
   quote: RenewalQuote,
   birthDates: readonly (string | undefined)[] = [],
 ): Conclusion {
-  const { status, hasInsurerLeft = false, previous, netPremium } = quote.renewal;
-  const [before, now] = [round(previous.netPremium), round(netPremium)];
+  const { renewal, planYear } = quote;
+  const [before, now] = [round(renewal.previous.netPremium), round(renewal.netPremium)];
+  const { people } = carryOver(request, renewal.carriedOver);
   // Medicare replaces neither a dental plan nor an employer's.
-  const medicare = isSubsidized(request) ? listNewToMedicare(request.people, quote.planYear, birthDates) : [];
-  const isAllMedicare =
-    medicare.filter(({ isDue }) => isDue).length === request.people.filter(needsCoverage).length;
+  const medicare = isSubsidized(request) ? listNewToMedicare(people, planYear, birthDates) : [];
+  const isAllMedicare = medicare.filter(({ isDue }) => isDue).length === people.filter(needsCoverage).length;
   const lostCredit = findLostCredit(request.income, quote);
-  const mustChoose =
-    status === 'ended' || status === 'not-offered' || (hasInsurerLeft && status === 'not-stored');
-  const chosen = isAllMedicare ? undefined : chooseAlternative(quote.renewal);
+  const hasProgram = quote.subsidy?.status === 'other-program';
+  const all = (isAllMedicare ? [] : renewal.alternatives).map((each) => toOption(each, quote));
+  const best = all[renewal.alternatives.findIndex(({ isBestChoice }) => isBestChoice)];
+  // A public program beats any plan at full price. A plan without a known price is advised only to replace a lost one.
+  const option = hasProgram || (best?.premium === undefined && !losesPlan(renewal)) ? undefined : best;
+  const saving = option && findSaving(option, renewal);
+  const cheaper = best === undefined ? findCheaper(all, renewal) : undefined;
+  const first = best ?? cheaper?.option;
 
   function findKind(): Conclusion['kind'] {
-    if (hasInsurerLeft && !isAllMedicare) return 'insurer-leaves';
+    if (hasProgram && medicare.length === 0) return 'program';
+    if (renewal.hasInsurerLeft && !isAllMedicare) return 'insurer-leaves';
     if (medicare.length > 0) return 'medicare';
     if (lostCredit !== undefined) return 'credit-lost';
-    if (mustChoose) return 'plan-ends';
+    if (mustChoose(renewal)) return 'plan-ends';
     if (now === undefined) return 'unknown';
-    return chosen === undefined ? 'stay' : 'switch';
+    return saving === undefined ? 'stay' : 'switch';
   }
 
+  // The advice itself covers these.
+  const isSaid: Partial<Record<Change, boolean>> = {
+    'costly-drug': saving?.kind === 'drug',
+    'unused-reductions': option !== undefined && option.item.variant === quote.subsidy?.silverVariant,
+  };
   return {
     kind: findKind(),
     before,
     now,
     increase: subtract(now, before),
-    mustChoose,
-    option: chosen && toOption(chosen, quote),
-    hasCheaper: quote.renewal.alternatives.some(saves),
+    mustChoose: mustChoose(renewal),
+    options: first === undefined ? all : [first, ...all.filter((each) => each !== first)],
+    option,
+    saving,
+    cheaper,
     medicare,
     isAllMedicare,
     lostCredit,
-    changes: listChanges(quote),
+    changes: isAllMedicare || hasProgram ? [] : listChanges(quote).filter((change) => !isSaid[change]),
+    assumed: renewal.notes.filter(({ code }) => code === 'kept-tribal' || code === 'kept-no-program'),
   };
 }
 
-/** From the least to the most that a plan pays, with the silver variants in their place. */
-const levels = ['catastrophic', 'bronze', 'silver', '04', 'gold', '05', 'platinum', '06'];
-
-const rankLevel = ({ metalLevel = '', variant = '' }: Pick<QuoteItem, 'metalLevel' | 'variant'>): number =>
-  levels.indexOf(levels.includes(variant) ? variant : toMetal(metalLevel));
-
-const saves = ({
-  item: { months = 12 },
-  monthlySaving = 0,
-  yearlySaving = months * monthlySaving,
-}: Alternative): boolean => yearlySaving > minSaving;
-
-/** A similar plan, unless another costs no more and covers no less, as silver with reductions often does. */
-function chooseAlternative({ item, netPremium, alternatives }: Renewal): Alternative | undefined {
-  const worthwhile = netPremium === undefined ? alternatives : alternatives.filter(saves);
-  const similar = worthwhile.find(({ rules }) => rules.includes('similar'));
-  const rival = similar?.item ?? (netPremium === undefined ? undefined : item);
-  if (rival === undefined) return worthwhile[0];
-  return worthwhile.find((each) => each !== similar && isNoWorse(each.item, rival)) ?? similar;
-}
-
-function isNoWorse(one: QuoteItem, other: QuoteItem): boolean {
-  const isAtMost = (read: (item: QuoteItem) => number | undefined) =>
-    (subtract(read(one), read(other)) ?? 1) <= 0;
-  return (
-    rankLevel(one) >= rankLevel(other) &&
-    isAtMost((item) => item.expectedYearlyCost) &&
-    isAtMost((item) => item.expectedCareCost) &&
-    isAtMost(toWholeWorstCase) &&
-    keepsDrugs(other.drugs ?? [], one.drugs ?? [])
+function findCheaper(options: readonly Option[], { item: held }: Renewal): Conclusion['cheaper'] {
+  if (held === undefined) return undefined;
+  const option = options.find(
+    ({ item, monthlySaving }) => monthlySaving !== undefined && isCheaper(item, held),
   );
+  return option && { option, drawback: findDrawback(option.item, held) ?? 'unknown' };
 }
-
-function toOption({ item, rules }: Alternative, { renewal, subsidy }: RenewalQuote): Option {
-  const premium = subsidy === undefined || subsidy.credit !== undefined ? round(item.netPremium) : undefined;
-  const monthlySaving = subtract(round(renewal.netPremium), premium);
-  const held = renewal.item ?? renewal.previous;
-  const isOtherLevel = toMetal(item.metalLevel ?? '') !== toMetal(held.metalLevel ?? '');
-  return {
-    item,
-    isSimilar: rules.some((rule) => rule.startsWith('similar')),
-    isOtherLevel,
-    losses: [
-      ...(held.planType === 'PPO' && item.planType !== 'PPO' ? (['out-of-network'] as const) : []),
-      ...(held.isHsaEligible && !item.isHsaEligible && !isOtherLevel ? (['hsa'] as const) : []),
-    ],
-    premium,
-    increase: subtract(premium, round(renewal.previous.netPremium)),
-    monthlySaving,
-    yearlySaving:
-      monthlySaving === undefined ? undefined : toTens(subtract(toExpected(renewal.item), toExpected(item))),
-  };
-}
-
-const toTens = (dollars: number | undefined) => dollars && roundToTen(dollars);
 
 /** An unknown credit is not a lost one. */
-export function findLostCredit(
+function findLostCredit(
   income: number | undefined,
   { renewal, subsidy, assumptions }: RenewalQuote,
 ): LostCredit | undefined {
@@ -210,9 +175,12 @@ function listChanges({ renewal, subsidy }: RenewalQuote): Change[] {
   const [had, has, mayHave] = [previous.variant, item?.variant, subsidy?.silverVariant];
   const rank = (variant = '') => silverVariants.indexOf(variant);
   const hasNote = (wanted: string) => notes.some(({ code }) => code === wanted);
+  const dropsDrug = drugs.some(({ change }) => change === 'loses-coverage');
   const applies: Record<Change, boolean> = {
+    'needs-exemption': hasNote('needs-exemption'),
     'other-insurer': status === 'other-insurer',
-    'drug-dropped': drugs.some(({ change }) => change === 'loses-coverage'),
+    'drug-dropped': dropsDrug,
+    'costly-drug': item !== undefined && lacksSpecialtyDrug(item) && !dropsDrug,
     'different-people': hasNote('different-people'),
     'turns-26': hasNote('turns-26'),
     'weaker-reductions': rank(has) >= 0 && rank(has) < rank(had),

@@ -14,6 +14,7 @@ import type { Assistance } from '../subsidy/assistance.ts';
 import { medicareAge, minParentYears } from '../subsidy/programs.ts';
 import { chooseVariant } from '../subsidy/variant.ts';
 import type { QuoteRequest, Renewal } from '../types.ts';
+import type { CarriedOver } from './carried-over.ts';
 import { toPlanId } from './crosswalk.ts';
 
 /** A household in one of the two years. */
@@ -97,6 +98,28 @@ export function noteVariant({ kind }: PlanCard, { market, assistance }: Year): N
     return [];
   const text = `Your ${market.planYear} plan is "${variantLabels[variant]}", which does not match the income and household used here. Your actual credit probably differed.`;
   return [{ code: 'other-variant', text, values: { planYear: market.planYear, variant } }];
+}
+
+export function noteCarriedOver(facts: CarriedOver, { market: { planYear } }: Year): Note[] {
+  const values = { planYear };
+  const notes: (Note | false | undefined)[] = [
+    facts?.tribalMembers && {
+      code: 'kept-tribal',
+      text: `Your ${planYear - 1} plan is only for members of a tribe, so these prices assume that everyone on it is one.`,
+      values,
+    },
+    facts?.withoutProgram && {
+      code: 'kept-no-program',
+      text: `Your ${planYear - 1} plan shows that you qualified for a tax credit, and not for Medicare, Medicaid or a state program. These prices assume that this has not changed. If it has, your credit ends.`,
+      values,
+    },
+    facts?.hasCatastrophicExemption && {
+      code: 'needs-exemption',
+      text: `From age 30, a catastrophic plan requires a hardship or affordability exemption. You need one again for ${planYear}.`,
+      values,
+    },
+  ];
+  return notes.flatMap((note) => note || []);
 }
 
 export function noteHousehold(before: Year, now: Year): Note[] {

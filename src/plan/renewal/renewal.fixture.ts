@@ -1,4 +1,5 @@
 import { ask, makeMarket, makePlan } from '../market.fixture.ts';
+import { carryOver } from './carried-over.ts';
 import { toCrosswalk } from './crosswalk.ts';
 import { renew } from './renewal.ts';
 
@@ -7,48 +8,68 @@ export const toTestId = (name) => `1111${name.charCodeAt(0) - 64}TX001000${name[
 
 const reduced = { '04': [1500, 7000], '05': [500, 3000], '06': [0, 1000] };
 
-/** Returns a plan's variants in a year. */
+/** A plan's limits for one person, and twice those for a family. */
+export const limits = (deductible, outOfPocketLimit) => ({
+  planCostShares: {
+    deductible,
+    outOfPocketLimit,
+    familyDeductible: 2 * deductible,
+    familyOutOfPocketLimit: 2 * outOfPocketLimit,
+  },
+});
+
+/** Returns a plan's variants in a year. It is silver, and has cost-sharing reductions unless `metalLevel` is set. */
 export const plan =
   (name, rate, { attributes, ...more } = {}) =>
   (year) =>
-    ['01', ...(more.metalLevel ? [] : Object.keys(reduced))].map((variant) => {
-      const [deductible, outOfPocketLimit] = reduced[variant] ?? [2000, 9000];
-      return makePlan(name, rate, {
+    ['01', '02', '03', ...(more.metalLevel ? [] : Object.keys(reduced))].map((variant) =>
+      makePlan(name, rate, {
         objectId: `example.com:${toTestId(name)}-${variant}:${year}`,
         issuer: name[0],
         hasChildDental: true,
         attributes: { variant, ...attributes },
-        planCostShares: { deductible, outOfPocketLimit },
+        ...limits(2000, 9000),
         ...more,
-      });
-    });
+        ...(variant in reduced && limits(...reduced[variant])),
+        ...(variant === '02' && limits(0, 0)),
+      }),
+    );
 
-/** Quotes 2027 for someone of 40 who has had the plan `A1` at $550, unless the request says otherwise. */
-export function askRenewal(plans, given = {}, { current, rows, drugs, isDeclared = true } = {}) {
+/** The request of a household that has `A1` in a variant. */
+export const inVariant = (variant) => ({ currentPlan: `example.com:${toTestId('A1')}-${variant}:2026` });
+
+/** Returns a county in which `A1`, `B1`, and `C1` cost $550 in 2026, and which has these plans in 2027. */
+export function makeRenewalMarkets(plans, { current, rows, drugs, isDeclared = true, state = 'TX' } = {}) {
+  const before = [plan('A1', 550, current), plan('B1', 550), plan('C1', 550)];
+  return {
+    state,
+    before: makeMarket(
+      before.flatMap((each) => each(2026)),
+      2026,
+    ),
+    now: { ...makeMarket(plans.flatMap((each) => each(2027))), ...(!isDeclared && { declared: undefined }) },
+    crosswalk: toCrosswalk(rows),
+    drugsNow: drugs,
+    drugsBefore: drugs,
+  };
+}
+
+/** Quotes 2027 for someone of 40 who has had the plan `A1`, unless the overrides say otherwise. */
+export function quoteRenewal(markets, overrides = {}) {
   const request = {
     people: [{ age: 40 }],
     income: undefined,
     include: ['expectedCost'],
     currentPlan: `example.com:${toTestId('A1')}:2026`,
-    ...given,
+    ...overrides,
   };
-  const before = makeMarket(
-    [plan('A1', 550, current), plan('B1', 550), plan('C1', 550)].flatMap((each) => each(2026)),
-    2026,
-  );
-  const now = {
-    ...makeMarket(plans.flatMap((each) => each(2027))),
-    ...(!isDeclared && { declared: undefined }),
+  const renewal = request.currentPlan && renew(request, request.currentPlan, markets);
+  const { now: market, state, drugsNow: drugs } = markets;
+  return {
+    request,
+    quote: { ...ask([], carryOver(request, renewal?.carriedOver), { market, state, drugs }), renewal },
   };
-  const renewal =
-    request.currentPlan &&
-    renew(request, request.currentPlan, {
-      state: 'TX',
-      before,
-      now,
-      crosswalk: toCrosswalk(rows),
-      drugsNow: drugs,
-      drugsBefore: drugs,
-    });
-  return { request, quote: { ...ask([], request, { market: now }), renewal } };
 }
+
+export const askRenewal = (plans, overrides, options) =>
+  quoteRenewal(makeRenewalMarkets(plans, options), overrides);

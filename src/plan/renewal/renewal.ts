@@ -1,5 +1,6 @@
 /** What becomes of a household's current plan in the quoted year, and what it pays in both years. */
 import { groupBy } from '../../lib/group-by.ts';
+import { findHouseholdLimit } from '../care/care-cost.ts';
 import { noteChange } from '../drugs/api-notes.ts';
 import { compareDrugs } from '../drugs/changes.ts';
 import { type DrugData, HouseholdDrugs, noDrugData } from '../drugs/household-drugs.ts';
@@ -19,12 +20,15 @@ import { findAssistance } from '../subsidy/assistance.ts';
 import { law as currentLaw, type Law } from '../subsidy/law.ts';
 import type { Quote, QuoteRequest, Renewal } from '../types.ts';
 import { findAlternatives, findSavings, type Held } from './alternatives.ts';
+import { carryOver } from './carried-over.ts';
 import { type Crosswalk, findSuccessor, toPlanId } from './crosswalk.ts';
+import { findEvidence } from './evidence.ts';
 import { findHasInsurerLeft } from './insurer.ts';
 import {
   describeRenewal,
   inYear,
   knowsCredit,
+  noteCarriedOver,
   noteHousehold,
   noteVariant,
   noteYear,
@@ -44,10 +48,10 @@ export interface RenewalMarkets {
 
 /**
  * Returns the renewal, or what is wrong with `currentPlan`. Only the organization's own market decides that, so the answer
- * is the same whether or not another organization has such a plan.
+ * is the same whether or not another organization has such a plan. Quote the other plans with its `carriedOver`.
  */
 export function renew(
-  request: QuoteRequest,
+  stated: QuoteRequest,
   currentPlan: string,
   markets: RenewalMarkets,
   law: Law = currentLaw,
@@ -57,17 +61,29 @@ export function renew(
     const place = { county: market.county, zipCode: asked.zipCode, day: asked.effectiveDate };
     const assistance = findAssistance(asked, market, place, markets.state, law);
     const { credit } = assistance;
-    const isCreditKnown = credit === undefined ? request.credit === undefined : credit.amount !== undefined;
+    const isCreditKnown = credit === undefined ? stated.credit === undefined : credit.amount !== undefined;
     return { request: asked, market, place, assistance, isCreditKnown };
   };
-  const before = toYear(toYearEarlier({ ...request, currentPlan }), markets.before);
-  const now = toYear(request, markets.now);
-
-  const current = findCurrentCard(currentPlan, before);
-  if (current === undefined) return { fault: explainUnknownPlan(currentPlan, before.market.planYear) };
-  if (!isOfKind(current.plan, request)) {
+  const toYearBefore = (asked: QuoteRequest) => toYear(toYearEarlier(asked), markets.before);
+  const assumed = toYearBefore(stated);
+  const current = findCurrentCard(currentPlan, assumed);
+  if (current === undefined) return { fault: explainUnknownPlan(currentPlan, assumed.market.planYear) };
+  if (!isOfKind(current.plan, stated)) {
     return { fault: 'is another kind of plan than this quote is for; send its coverage and market' };
   }
+  // A variant that was only assumed from the income proves nothing.
+  const { metal, variant } = current.plan.kind;
+  const { earlier, carriedOver } = findEvidence(
+    stated,
+    { metal, variant: current.plan.objectId === currentPlan ? variant : undefined },
+    {
+      now: (asked) => toYear(asked, markets.now).assistance,
+      before: (asked) => toYearBefore(asked).assistance,
+    },
+  );
+  const request = carryOver(stated, carriedOver);
+  const before = earlier === stated ? assumed : toYearBefore(earlier);
+  const now = toYear(request, markets.now);
   const previous = priceCurrentPlan(current, before);
   const { status, plan, offer } = findNextPlan(current.plan, now, markets.crosswalk);
   const { credit, silverVariant } = before.assistance;
@@ -95,7 +111,7 @@ export function renew(
     (offer && knowsCredit(offer, now) && describeExpectedCost(offer, costs)) || {};
   const held = {
     plan: plan ?? current.plan,
-    offer,
+    offer: offer && knowsCredit(offer, now) ? offer : undefined,
     drugs: plan ? costs.drugs.findIn(plan) : describeDrugs(current.plan, markets.drugsBefore),
   };
   const hasInsurerLeft = findHasInsurerLeft(current.plan, now.market);
@@ -113,9 +129,11 @@ export function renew(
       variant: current.plan.kind.variant,
       planType: current.plan.planType,
       isHsaEligible: current.plan.isHsaEligible,
+      deductible: findHouseholdLimit(current.plan, costs.size, 'deductible'),
       ...toPrices(previous, before),
       subsidy: previous && credit && toSubsidy(credit, silverVariant, undefined),
     },
+    carriedOver,
     drugs: drugs.length === 0 ? undefined : drugs,
     notes: [
       ...drugs.flatMap((drug) => noteChange(drug, now.market.planYear)),
@@ -123,6 +141,7 @@ export function renew(
       ...noteVariant(current.plan, before),
       ...(offer ? noteYear(offer, now) : []),
       ...inYear(costNotes, now.market.planYear),
+      ...noteCarriedOver(carriedOver, now),
       ...noteHousehold(before, now),
     ],
   };
@@ -131,11 +150,12 @@ export function renew(
 function listAlternatives(held: Held, now: Year, costs: HouseholdCosts): Renewal['alternatives'] {
   const { request, market, place, assistance } = now;
   const { offers } = findOffers(request, market, place, assistance);
-  const from = held.offer && knowsCredit(held.offer, now) ? held.offer : undefined;
-  return [...findAlternatives(offers, held, costs)].map(([offer, rules]) => ({
+  const { rulesByOffer, best } = findAlternatives(offers, held, costs);
+  return [...rulesByOffer].map(([offer, rules]) => ({
     rules,
+    isBestChoice: offer === best,
     item: toItem(offer, costs, request.services),
-    ...(from && knowsCredit(offer, now) && findSavings(from, offer, costs)),
+    ...(held.offer && knowsCredit(offer, now) && findSavings(held.offer, offer, costs)),
   }));
 }
 

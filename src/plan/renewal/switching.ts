@@ -2,6 +2,8 @@
 import { findCoverageStart } from '../enrollment/coverage-start.ts';
 import { findEnrollment } from '../enrollment/enrollment.ts';
 import type { Day } from '../enrollment/periods.ts';
+import { isSubsidized } from '../subsidy/applicants.ts';
+import type { Quote, QuoteRequest, Renewal } from '../types.ts';
 
 export type Switching =
   /**
@@ -10,6 +12,22 @@ export type Switching =
    */
   | { readonly status: 'in-time' | 'late' | 'before-loss' | 'after-loss'; readonly deadline: Day }
   | { readonly status: 'over' | 'unknown'; readonly deadline?: undefined };
+
+/** Whether no plan follows, so that the household must choose one. */
+export const mustChoose = ({ status, hasInsurerLeft = false }: Renewal): boolean =>
+  status === 'ended' || status === 'not-offered' || (hasInsurerLeft && status === 'not-stored');
+
+/** A plan whose insurer leaves is lost even if the Marketplace has picked another. */
+export const losesPlan = (renewal: Renewal | undefined): boolean =>
+  renewal !== undefined && (renewal.hasInsurerLeft === true || mustChoose(renewal));
+
+/** Dental and small-group plans have other deadlines, or none. */
+export const findQuoteSwitching = (
+  request: QuoteRequest,
+  { state, planYear, renewal }: Quote,
+  now: Date,
+): Switching =>
+  isSubsidized(request) ? findSwitching(state, planYear, now, losesPlan(renewal)) : { status: 'unknown' };
 
 const daysAfterLoss = 60;
 

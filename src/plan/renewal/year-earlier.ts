@@ -1,5 +1,4 @@
-import { splitVariant, toShownId } from '../id.ts';
-import { isCreditEligible, needsCoverage } from '../subsidy/applicants.ts';
+import { isCreditEligible } from '../subsidy/applicants.ts';
 import { medicareAge } from '../subsidy/programs.ts';
 import type { QuotePerson, QuoteRequest } from '../types.ts';
 
@@ -13,7 +12,7 @@ export function toYearEarlier(request: QuoteRequest): QuoteRequest {
   const { planYear, effectiveDate, householdSize } = request;
   const people = request.people
     .filter(({ age }) => age > 0)
-    .map((person) => withEarlierEligibility(toYounger(person), currentPlan));
+    .map((person) => withEarlierEligibility(toYounger(person)));
   const newborns = request.people.length - people.length;
   return {
     ...kept,
@@ -32,15 +31,8 @@ function toYounger({ age, program, isPregnant, ...person }: QuotePerson): QuoteP
   return { ...person, age: age - 1, ...(program !== undefined && !isNewToMedicare && { program }) };
 }
 
-/** Cost-sharing reductions by income are only for a policy on which everyone can get a credit (45 CFR 155.305(g)). */
-function withEarlierEligibility(
-  { wasCreditEligible, ...person }: QuotePerson,
-  currentPlan = '',
-): QuotePerson {
-  const { variant = '' } = splitVariant(toShownId(currentPlan));
-  const hadReductions = ['04', '05', '06'].includes(variant) && needsCoverage(person);
-  const was = wasCreditEligible ?? (hadReductions || isCreditEligible(person));
-  if (was === isCreditEligible(person)) return person;
+function withEarlierEligibility({ wasCreditEligible: was, ...person }: QuotePerson): QuotePerson {
+  if (was === undefined || was === isCreditEligible(person)) return person;
   // They were on the plan, so no public program covered them.
   return { program: 'none', ...person, isCreditEligible: was };
 }

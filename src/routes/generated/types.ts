@@ -1782,7 +1782,7 @@ export interface components {
             hasOtherPlan?: boolean;
             /** @description Defaults to true. False for someone who buys the plan but can't get a tax credit: after declining affordable coverage from an employer, after losing Medicaid under the work requirement, or because of an immigration status. That person is in the premium but not in the benchmark, a plan's credit is at most the others' premium, and nobody on the policy gets income-based cost-sharing reductions. */
             isCreditEligible?: boolean;
-            /** @description For a renewal: whether this person could get a tax credit in the year of `currentPlan`. Defaults to true if that plan is Silver 73, 87, or 94, and otherwise to `isCreditEligible`. */
+            /** @description For a renewal: whether this person could get a tax credit in the year of `currentPlan`. Defaults to true if that plan is Silver 73, 87, or 94 or has zero cost sharing, and otherwise to `isCreditEligible`. */
             wasCreditEligible?: boolean;
             /** @description The state's Medicaid limit for pregnancy then applies to this person, with a household that is one larger. The household size for the credit stays the same. With a `currentPlan`, she keeps her credit unless you set her `program`. */
             isPregnant?: boolean;
@@ -2068,10 +2068,12 @@ export interface components {
             badYearCost?: components["schemas"]["BadYearCost"];
             /** @description The successor as `items` would show it, if it has a premium. */
             item?: components["schemas"]["QuoteItem"];
-            /** @description Plans to switch to, each once, from at least two insurers if there are two. They are not recommendations. */
+            /** @description Plans to switch to, each once, from at least two insurers if there are two. */
             alternatives: {
-                /** @description The rules by which this plan was chosen. The first three are the lowest expected cost, or without one the lowest premium, among the plans of the same metal level that cover about as much, including the household's drugs. The others are as in `picks`. */
+                /** @description The rules by which this plan was chosen. The first three are the lowest expected cost, or without one the lowest premium, among the plans of the same metal level that cover about as much, including the household's drugs. The others are as in `picks`. It may be empty for the best choice. */
                 rules: ("similar" | "similarOfSameInsurer" | "similarOfAnotherInsurer" | "worstCaseNearLowestCost" | "expectedYearlyCost" | "costOfAnotherInsurer")[];
+                /** @description True for at most one plan. It saves more than $250 in expected cost against the successor, costs no more in a bad year or at worst, and keeps the household's drugs covered, and no other plan beats it in that way. Without a successor, it is the similar plan, or one that beats that. It knows nothing about doctors. */
+                isBestChoice: boolean;
                 item: components["schemas"]["QuoteItem"];
                 /**
                  * Format: double
@@ -2096,10 +2098,21 @@ export interface components {
                 variant?: string;
                 planType?: string;
                 isHsaEligible?: boolean;
+                /** @description For the people of the quoted year. */
+                deductible?: components["schemas"]["Dollars"];
                 premium?: components["schemas"]["Dollars"];
                 credit?: components["schemas"]["Dollars"];
                 netPremium?: components["schemas"]["Dollars"];
                 subsidy?: components["schemas"]["Subsidy"];
+            };
+            /** @description What the current plan shows about the household, where the request does not say. The whole quote assumes it, and `notes` has it in words. */
+            carriedOver?: {
+                /** @description The positions in `people` of those who count as `isTribalMember`, because of variant 02 or 03. */
+                tribalMembers?: number[];
+                /** @description The positions of those whose `program` counts as `none`, because of variant 02, 04, 05 or 06. */
+                withoutProgram?: number[];
+                /** @description True if someone had the catastrophic plan at 30 or older. They need the exemption again. */
+                hasCatastrophicExemption?: boolean;
             };
             /** @description How the coverage of each drug changes in the successor. `notes` has the same in words. */
             drugs?: {

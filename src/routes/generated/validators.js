@@ -462,7 +462,7 @@ function validate1104(data, { instancePath = "", parentData, parentDataProperty,
 }
 var checkChanges = validate1143;
 var func3 = Object.prototype.hasOwnProperty;
-var schema745 = { "type": "object", "additionalProperties": false, "required": ["position", "revision", "operation", "objectId", "at", "plan"], "properties": { "position": { "$ref": "#/$defs/Position" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "type": "string", "enum": ["create", "replace", "patch", "delete", "touch"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "actor": { "type": "string" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "at": { "type": "string", "format": "date-time" }, "etag": { "$ref": "#/$defs/EntityTag" }, "plan": { "anyOf": [{ "$ref": "#/$defs/Plan" }, { "type": "null" }] } } };
+var schema747 = { "type": "object", "additionalProperties": false, "required": ["position", "revision", "operation", "objectId", "at", "plan"], "properties": { "position": { "$ref": "#/$defs/Position" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "type": "string", "enum": ["create", "replace", "patch", "delete", "touch"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "actor": { "type": "string" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "at": { "type": "string", "format": "date-time" }, "etag": { "$ref": "#/$defs/EntityTag" }, "plan": { "anyOf": [{ "$ref": "#/$defs/Plan" }, { "type": "null" }] } } };
 var func0 = require_ucs2length().default;
 var func91 = chooseBranch;
 var pattern1 = new RegExp("^[A-Za-z0-9._~-]{1,2048}$", "u");
@@ -2440,7 +2440,7 @@ function validate369(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "plan" }, message: "must have required property '" + "plan" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema745.properties, key0)) {
+      if (!func3.call(schema747.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["position", "revision", "operation", "objectId", "_org", "actor", "statedByClient", "at", "etag", "plan"] }, message: "must NOT have additional properties" });
       }
     }
@@ -2474,7 +2474,7 @@ function validate369(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data2 === "create" || data2 === "replace" || data2 === "patch" || data2 === "delete" || data2 === "touch")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema745.properties.operation.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema747.properties.operation.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
@@ -2757,9 +2757,9 @@ function validate1148(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkDeadLetter = validate1149;
-var schema726 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "message": { "$ref": "#/$defs/DeadMessage" } } };
-var schema710 = { "type": "string", "enum": ["search", "history"] };
-var schema731 = { "type": "object", "additionalProperties": false, "required": ["headers", "encoding", "content"], "properties": { "messageId": { "type": "string" }, "contentType": { "type": "string" }, "headers": { "type": "object", "additionalProperties": true }, "encoding": { "type": "string", "enum": ["utf-8", "base64"] }, "content": { "type": "string" } } };
+var schema728 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "message": { "$ref": "#/$defs/DeadMessage" } } };
+var schema712 = { "type": "string", "enum": ["search", "history"] };
+var schema733 = { "type": "object", "additionalProperties": false, "required": ["headers", "encoding", "content"], "properties": { "messageId": { "type": "string" }, "contentType": { "type": "string" }, "headers": { "type": "object", "additionalProperties": true }, "encoding": { "type": "string", "enum": ["utf-8", "base64"] }, "content": { "type": "string" } } };
 var pattern100 = new RegExp("^[0-9a-f]{32}$", "u");
 function validate1150(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -2793,7 +2793,7 @@ function validate1150(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "message" }, message: "must have required property '" + "message" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema726.properties, key0)) {
+      if (!func3.call(schema728.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision", "message"] }, message: "must NOT have additional properties" });
       }
     }
@@ -2813,7 +2813,7 @@ function validate1150(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "search" || data1 === "history")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema710.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema712.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -2868,7 +2868,7 @@ function validate1150(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema726.properties.state.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema728.properties.state.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
@@ -2940,7 +2940,7 @@ function validate1150(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/message/encoding", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data14 === "utf-8" || data14 === "base64")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/message/encoding", keyword: "enum", params: { allowedValues: schema731.properties.encoding.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/message/encoding", keyword: "enum", params: { allowedValues: schema733.properties.encoding.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data10.content !== undefined && func3.call(data10, "content")) {
@@ -2983,7 +2983,7 @@ function validate1152(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkDeadLetterPage = validate1153;
-var schema713 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" } } };
+var schema715 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" } } };
 function validate348(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -3013,7 +3013,7 @@ function validate348(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "state" }, message: "must have required property '" + "state" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema713.properties, key0)) {
+      if (!func3.call(schema715.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" });
       }
     }
@@ -3033,7 +3033,7 @@ function validate348(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "search" || data1 === "history")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema710.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema712.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -3088,7 +3088,7 @@ function validate348(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema713.properties.state.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema715.properties.state.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
@@ -3234,7 +3234,7 @@ function validate1158(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "state" }, message: "must have required property '" + "state" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema713.properties, key0)) {
+      if (!func3.call(schema715.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" });
       }
     }
@@ -3254,7 +3254,7 @@ function validate1158(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "search" || data1 === "history")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema710.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema712.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -3309,7 +3309,7 @@ function validate1158(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema713.properties.state.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema715.properties.state.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
@@ -4247,7 +4247,7 @@ function validate1108(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkFindings = validate1173;
-var schema667 = { "type": "object", "additionalProperties": false, "required": ["code", "severity", "objectIds", "text"], "properties": { "code": { "type": "string" }, "severity": { "type": "string", "enum": ["illegal", "unusual"] }, "objectIds": { "type": "array", "maxItems": 7, "if": { "minItems": 8 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "limit": { "type": "string" }, "service": { "type": "string" }, "ratingArea": { "type": "integer", "format": "int32" }, "text": { "type": "string" } } };
+var schema669 = { "type": "object", "additionalProperties": false, "required": ["code", "severity", "objectIds", "text"], "properties": { "code": { "type": "string" }, "severity": { "type": "string", "enum": ["illegal", "unusual"] }, "objectIds": { "type": "array", "maxItems": 7, "if": { "minItems": 8 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "limit": { "type": "string" }, "service": { "type": "string" }, "ratingArea": { "type": "integer", "format": "int32" }, "text": { "type": "string" } } };
 function validate321(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -4280,7 +4280,7 @@ function validate321(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/severity", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "illegal" || data1 === "unusual")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/severity", keyword: "enum", params: { allowedValues: schema667.properties.severity.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/severity", keyword: "enum", params: { allowedValues: schema669.properties.severity.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectIds !== undefined && func3.call(data, "objectIds")) {
@@ -4564,7 +4564,7 @@ function validate1112(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkGroupQuote = validate1178;
-var schema547 = { "type": "object", "additionalProperties": false, "required": ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "employees": { "type": "array", "items": { "type": "object", "additionalProperties": false, "properties": { "error": { "$ref": "#/$defs/Note" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "lowestSilver": { "$ref": "#/$defs/Dollars" }, "plan": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" } } }, "allowance": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" }, "affordableCost": { "$ref": "#/$defs/Dollars" }, "isAffordable": { "type": "boolean" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" } } } }, "failedTotal": { "type": "integer", "format": "int32" }, "affordableTotal": { "type": "integer", "format": "int32" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/GroupQuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
+var schema549 = { "type": "object", "additionalProperties": false, "required": ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "employees": { "type": "array", "items": { "type": "object", "additionalProperties": false, "properties": { "error": { "$ref": "#/$defs/Note" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "lowestSilver": { "$ref": "#/$defs/Dollars" }, "plan": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" } } }, "allowance": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" }, "affordableCost": { "$ref": "#/$defs/Dollars" }, "isAffordable": { "type": "boolean" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" } } } }, "failedTotal": { "type": "integer", "format": "int32" }, "affordableTotal": { "type": "integer", "format": "int32" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/GroupQuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
 var schema263 = { "type": "object", "additionalProperties": false, "required": ["landscape"], "properties": { "publisher": { "$ref": "#/$defs/Label" }, "date": { "$ref": "#/$defs/Day" }, "landscape": { "type": "string", "enum": ["agrees", "differs", "unchecked"] }, "isEdited": { "type": "boolean" } } };
 function validate133(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -4669,7 +4669,7 @@ function validate149(data, { instancePath = "", parentData, parentDataProperty, 
   validate149.errors = vErrors;
   return errors === 0;
 }
-var schema556 = { "type": "object", "additionalProperties": false, "required": ["objectId", "planType", "premium", "employerCost", "employeeCost"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "employerCost": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" }, "deductible": { "$ref": "#/$defs/Dollars" }, "familyDeductible": { "$ref": "#/$defs/Dollars" }, "drugDeductible": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "isHsaEligible": { "type": "boolean" }, "documents": { "$ref": "#/$defs/Documents" }, "services": { "$ref": "#/$defs/QuotedServices" }, "shares": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["employee", "premium", "employerCost", "employeeCost"], "properties": { "employee": { "type": "integer", "format": "int32" }, "premium": { "$ref": "#/$defs/Dollars" }, "employerCost": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" } } } } } };
+var schema558 = { "type": "object", "additionalProperties": false, "required": ["objectId", "planType", "premium", "employerCost", "employeeCost"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "employerCost": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" }, "deductible": { "$ref": "#/$defs/Dollars" }, "familyDeductible": { "$ref": "#/$defs/Dollars" }, "drugDeductible": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "isHsaEligible": { "type": "boolean" }, "documents": { "$ref": "#/$defs/Documents" }, "services": { "$ref": "#/$defs/QuotedServices" }, "shares": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["employee", "premium", "employerCost", "employeeCost"], "properties": { "employee": { "type": "integer", "format": "int32" }, "premium": { "$ref": "#/$defs/Dollars" }, "employerCost": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" } } } } } };
 var schema424 = { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["service"], "properties": { "service": { "type": "string" }, "covered": { "type": "boolean" }, "copay": { "$ref": "#/$defs/Dollars" }, "coinsurance": { "type": "number" }, "per": { "$ref": "#/$defs/Per" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "text": { "type": "string" }, "limit": { "type": "object", "additionalProperties": false, "required": ["quantity", "unit", "period"], "properties": { "quantity": { "type": "number" }, "unit": { "type": "string" }, "period": { "type": "string" } } }, "freeVisits": { "type": "integer", "format": "int32" }, "copayVisits": { "type": "integer", "format": "int32" }, "maxCopayDays": { "type": "integer", "format": "int32" }, "maxCoinsurance": { "$ref": "#/$defs/Dollars" }, "isExcludedFromOutOfPocketLimit": { "type": "boolean" } } } };
 function validate205(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -4851,7 +4851,7 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "employeeCost" }, message: "must have required property '" + "employeeCost" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema556.properties, key0)) {
+      if (!func3.call(schema558.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "planName", "issuer", "metalLevel", "planType", "premium", "employerCost", "employeeCost", "deductible", "familyDeductible", "drugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "isHsaEligible", "documents", "services", "shares"] }, message: "must NOT have additional properties" });
       }
     }
@@ -5116,7 +5116,7 @@ function validate1179(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "disclaimer" }, message: "must have required property '" + "disclaimer" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema547.properties, key0)) {
+      if (!func3.call(schema549.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["kind", "planYear", "source", "employees", "failedTotal", "affordableTotal", "minimumAllowance", "county", "countyName", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"] }, message: "must NOT have additional properties" });
       }
     }
@@ -5126,7 +5126,7 @@ function validate1179(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "small-group" || data0 === "ichra")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "enum", params: { allowedValues: schema547.properties.kind.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "enum", params: { allowedValues: schema549.properties.kind.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
@@ -5154,7 +5154,7 @@ function validate1179(data, { instancePath = "", parentData, parentDataProperty,
           let data4 = data3[i0];
           if (data4 && typeof data4 == "object" && !Array.isArray(data4)) {
             for (const key1 of Object.keys(data4)) {
-              if (!func3.call(schema547.properties.employees.items.properties, key1)) {
+              if (!func3.call(schema549.properties.employees.items.properties, key1)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/employees/" + i0, keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["error", "county", "countyName", "lowestSilver", "plan", "allowance", "employeeCost", "affordableCost", "isAffordable", "minimumAllowance"] }, message: "must NOT have additional properties" });
               }
             }
@@ -5414,7 +5414,7 @@ function validate1179(data, { instancePath = "", parentData, parentDataProperty,
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/leftOut/" + i2 + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
                 }
                 if (!(data31 === "needs-zip-code" || data31 === "unknown-rate" || data31 === "no-family-tier" || data31 === "missing-variant" || data31 === "not-for-everyone")) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/leftOut/" + i2 + "/reason", keyword: "enum", params: { allowedValues: schema547.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/leftOut/" + i2 + "/reason", keyword: "enum", params: { allowedValues: schema549.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" });
                 }
               }
             } else {
@@ -5483,8 +5483,8 @@ function validate1178(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkGroupQuoteRequest = validate1185;
-var schema532 = { "type": "object", "additionalProperties": false, "required": ["kind", "employees"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "org": { "$ref": "#/$defs/Org" }, "employees": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/GroupEmployee" } } }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "contribution": { "type": "object", "additionalProperties": false, "properties": { "employee": { "$ref": "#/$defs/Contribution" }, "dependents": { "$ref": "#/$defs/Contribution" } } }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 1000 }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "include": { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["shares"] } } }, "allowance": { "$ref": "#/$defs/MonthlyPrice" } } };
-var schema535 = { "type": "object", "additionalProperties": false, "properties": { "people": { "type": "array", "maxItems": 50, "if": { "minItems": 51 }, "else": { "items": { "type": "object", "additionalProperties": false, "properties": { "age": { "type": "number" }, "usesTobacco": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] } } } } }, "county": { "type": "string", "maxLength": 64 }, "zipCode": { "type": "string", "maxLength": 64 }, "income": { "type": "number" }, "allowance": { "type": "number" } } };
+var schema534 = { "type": "object", "additionalProperties": false, "required": ["kind", "employees"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "org": { "$ref": "#/$defs/Org" }, "employees": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/GroupEmployee" } } }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "contribution": { "type": "object", "additionalProperties": false, "properties": { "employee": { "$ref": "#/$defs/Contribution" }, "dependents": { "$ref": "#/$defs/Contribution" } } }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 1000 }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "include": { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["shares"] } } }, "allowance": { "$ref": "#/$defs/MonthlyPrice" } } };
+var schema537 = { "type": "object", "additionalProperties": false, "properties": { "people": { "type": "array", "maxItems": 50, "if": { "minItems": 51 }, "else": { "items": { "type": "object", "additionalProperties": false, "properties": { "age": { "type": "number" }, "usesTobacco": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] } } } } }, "county": { "type": "string", "maxLength": 64 }, "zipCode": { "type": "string", "maxLength": 64 }, "income": { "type": "number" }, "allowance": { "type": "number" } } };
 function validate257(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -5814,7 +5814,7 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "employees" }, message: "must have required property '" + "employees" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema532.properties, key0)) {
+      if (!func3.call(schema534.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["kind", "planYear", "effectiveDate", "org", "employees", "county", "zipCode", "contribution", "exchange", "filter", "offset", "limit", "services", "include", "allowance"] }, message: "must NOT have additional properties" });
       }
     }
@@ -5824,7 +5824,7 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "small-group" || data0 === "ichra")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "enum", params: { allowedValues: schema532.properties.kind.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "enum", params: { allowedValues: schema534.properties.kind.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
@@ -5946,7 +5946,7 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
                             errors = (vErrors ??= []).push({ instancePath: instancePath + "/employees/" + i0 + "/people/" + i1 + "/relationship", keyword: "type", params: { type: "string" }, message: "must be string" });
                           }
                           if (!(data10 === "self" || data10 === "spouse" || data10 === "dependent")) {
-                            errors = (vErrors ??= []).push({ instancePath: instancePath + "/employees/" + i0 + "/people/" + i1 + "/relationship", keyword: "enum", params: { allowedValues: schema535.properties.people.else.items.properties.relationship.enum }, message: "must be equal to one of the allowed values" });
+                            errors = (vErrors ??= []).push({ instancePath: instancePath + "/employees/" + i0 + "/people/" + i1 + "/relationship", keyword: "enum", params: { allowedValues: schema537.properties.people.else.items.properties.relationship.enum }, message: "must be equal to one of the allowed values" });
                           }
                         }
                       } else {
@@ -6084,7 +6084,7 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/exchange", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data20 === "on" || data20 === "off" || data20 === "any")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/exchange", keyword: "enum", params: { allowedValues: schema532.properties.exchange.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/exchange", keyword: "enum", params: { allowedValues: schema534.properties.exchange.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
@@ -6201,7 +6201,7 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/include/" + i3, keyword: "type", params: { type: "string" }, message: "must be string" });
             }
             if (!(data27 === "shares")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/include/" + i3, keyword: "enum", params: { allowedValues: schema532.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/include/" + i3, keyword: "enum", params: { allowedValues: schema534.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" });
             }
           }
         }
@@ -6325,7 +6325,7 @@ function validate1114(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkImportPlansQueryExisting = validate1115;
-var schema1200 = { "type": "string", "enum": ["keep", "replace"] };
+var schema1202 = { "type": "string", "enum": ["keep", "replace"] };
 function validate1115(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -6333,7 +6333,7 @@ function validate1115(data, { instancePath = "", parentData, parentDataProperty,
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "keep" || data === "replace")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1200.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1202.enum }, message: "must be equal to one of the allowed values" });
   }
   validate1115.errors = vErrors;
   return errors === 0;
@@ -6502,7 +6502,7 @@ function validate1193(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkIndexingState = validate1116;
-var schema1201 = { "type": "string", "enum": ["pending", "searchable", "failed"] };
+var schema1203 = { "type": "string", "enum": ["pending", "searchable", "failed"] };
 function validate1116(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -6510,7 +6510,7 @@ function validate1116(data, { instancePath = "", parentData, parentDataProperty,
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "pending" || data === "searchable" || data === "failed")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1201.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1203.enum }, message: "must be equal to one of the allowed values" });
   }
   validate1116.errors = vErrors;
   return errors === 0;
@@ -6862,7 +6862,7 @@ function validate1119(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkListPlansQueryFacets = validate1120;
-var schema1205 = { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
+var schema1207 = { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
 function validate1120(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -6893,7 +6893,7 @@ function validate1120(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "planYear" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "issuer" || data0 === "planType")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1205.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1207.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -6914,7 +6914,7 @@ function validate1120(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkListPlansQueryInclude = validate1121;
-var schema1206 = { "type": "array", "maxItems": 2, "if": { "minItems": 3 }, "else": { "items": { "type": "string", "enum": ["plan", "total"] } } };
+var schema1208 = { "type": "array", "maxItems": 2, "if": { "minItems": 3 }, "else": { "items": { "type": "string", "enum": ["plan", "total"] } } };
 function validate1121(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -6945,7 +6945,7 @@ function validate1121(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "plan" || data0 === "total")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1206.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1208.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -7213,7 +7213,7 @@ function validate1126(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkListPlansQuerySort = validate1127;
-var schema1215 = { "type": "string", "enum": ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
+var schema1217 = { "type": "string", "enum": ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
 function validate1127(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -7221,7 +7221,7 @@ function validate1127(data, { instancePath = "", parentData, parentDataProperty,
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "objectId" || data === "planType" || data === "-planType" || data === "creationDate" || data === "-creationDate" || data === "planName" || data === "-planName" || data === "deductible" || data === "-deductible" || data === "outOfPocketLimit" || data === "-outOfPocketLimit" || data === "serviceCopay" || data === "-serviceCopay" || data === "premium" || data === "yearWithoutCare" || data === "yearWithDiabetes" || data === "yearAtMost")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1215.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1217.enum }, message: "must be equal to one of the allowed values" });
   }
   validate1127.errors = vErrors;
   return errors === 0;
@@ -7279,7 +7279,7 @@ function validate1128(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkListPlansQueryVariant = validate1129;
-var schema1217 = { "type": "string", "enum": ["standard"] };
+var schema1219 = { "type": "string", "enum": ["standard"] };
 function validate1129(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -7287,7 +7287,7 @@ function validate1129(data, { instancePath = "", parentData, parentDataProperty,
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "standard")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1217.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1219.enum }, message: "must be equal to one of the allowed values" });
   }
   validate1129.errors = vErrors;
   return errors === 0;
@@ -7331,7 +7331,7 @@ function validate1131(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkListPositionsQueryExchange = validate1132;
-var schema1220 = { "type": "string", "enum": ["on", "any"] };
+var schema1222 = { "type": "string", "enum": ["on", "any"] };
 function validate1132(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -7339,13 +7339,13 @@ function validate1132(data, { instancePath = "", parentData, parentDataProperty,
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "on" || data === "any")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1220.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1222.enum }, message: "must be equal to one of the allowed values" });
   }
   validate1132.errors = vErrors;
   return errors === 0;
 }
 var checkListPositionsQueryMarket = validate1133;
-var schema1221 = { "type": "string", "enum": ["individual", "small-group"] };
+var schema1223 = { "type": "string", "enum": ["individual", "small-group"] };
 function validate1133(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -7353,7 +7353,7 @@ function validate1133(data, { instancePath = "", parentData, parentDataProperty,
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "individual" || data === "small-group")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1221.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1223.enum }, message: "must be equal to one of the allowed values" });
   }
   validate1133.errors = vErrors;
   return errors === 0;
@@ -9004,8 +9004,8 @@ function validate1213(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkPipeline = validate1214;
-var schema685 = { "type": "object", "additionalProperties": false, "required": ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "store": { "type": "object", "additionalProperties": false, "properties": { "id": { "type": "string" }, "refusal": { "type": "string" } } }, "generation": { "type": "string" }, "search": { "$ref": "#/$defs/Backlog" }, "history": { "$ref": "#/$defs/Backlog" }, "stream": { "type": "object", "additionalProperties": false, "required": ["entries", "bytes", "limitBytes"], "properties": { "entries": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "oldestAt": { "type": "string", "format": "date-time" }, "newestAt": { "type": "string", "format": "date-time" } } }, "memory": { "type": "object", "additionalProperties": false, "required": ["usedBytes", "warnings"], "properties": { "usedBytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "durability": { "type": "object", "additionalProperties": false, "required": ["evictionPolicy", "appendOnly", "warnings"], "properties": { "evictionPolicy": { "type": "string" }, "appendOnly": { "type": "boolean" }, "fsync": { "type": "string" }, "replicas": { "type": "object", "additionalProperties": false, "required": ["required", "known"], "properties": { "required": { "type": "integer", "minimum": 0 }, "known": { "type": "integer", "minimum": 0 } } }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "clock": { "type": "object", "additionalProperties": false, "required": ["offsetSeconds", "warnings"], "properties": { "offsetSeconds": { "type": "number" }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "settings": { "type": "object", "additionalProperties": false, "required": ["warnings"], "properties": { "warnings": { "type": "array", "items": { "type": "string" } } } }, "rebuild": { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "plans", "rejected"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejected": { "type": "integer", "minimum": 0 } } }, "relay": { "type": "object", "additionalProperties": false, "properties": { "waiting": { "type": "integer", "minimum": 0 }, "oldestAt": { "type": "string", "format": "date-time" }, "oldestAgeSeconds": { "type": "number", "minimum": 0 } } }, "broker": { "type": "object", "additionalProperties": false, "required": ["observedAt", "queues", "deadLetters"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "queues": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "messages"], "properties": { "name": { "type": "string" }, "messages": { "type": "integer", "minimum": 0 } } } }, "deadLetters": { "type": "integer", "minimum": 0 } } }, "deadLetters": { "type": "object", "additionalProperties": false, "required": ["stored", "bytes", "redriving"], "properties": { "stored": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "redriving": { "type": "integer", "minimum": 0 } } }, "pauses": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["process", "part", "reason", "since", "seenAt"], "properties": { "process": { "type": "string" }, "part": { "type": "string" }, "reason": { "type": "string" }, "since": { "type": "string", "format": "date-time" }, "seenAt": { "type": "string", "format": "date-time" } } } }, "historyLost": { "type": "object", "additionalProperties": false, "required": ["foundAt", "before"], "properties": { "foundAt": { "type": "string", "format": "date-time" }, "before": { "type": "string", "format": "date-time" } } }, "drift": { "type": "object", "additionalProperties": false, "required": ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "buckets": { "type": "integer", "minimum": 0 }, "plans": { "type": "integer", "minimum": 0 }, "documents": { "type": "integer", "minimum": 0 }, "behind": { "type": "integer", "minimum": 0 }, "repairs": { "type": "integer", "minimum": 0 } } } } };
-var schema689 = { "type": "string", "enum": ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
+var schema687 = { "type": "object", "additionalProperties": false, "required": ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "store": { "type": "object", "additionalProperties": false, "properties": { "id": { "type": "string" }, "refusal": { "type": "string" } } }, "generation": { "type": "string" }, "search": { "$ref": "#/$defs/Backlog" }, "history": { "$ref": "#/$defs/Backlog" }, "stream": { "type": "object", "additionalProperties": false, "required": ["entries", "bytes", "limitBytes"], "properties": { "entries": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "oldestAt": { "type": "string", "format": "date-time" }, "newestAt": { "type": "string", "format": "date-time" } } }, "memory": { "type": "object", "additionalProperties": false, "required": ["usedBytes", "warnings"], "properties": { "usedBytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "durability": { "type": "object", "additionalProperties": false, "required": ["evictionPolicy", "appendOnly", "warnings"], "properties": { "evictionPolicy": { "type": "string" }, "appendOnly": { "type": "boolean" }, "fsync": { "type": "string" }, "replicas": { "type": "object", "additionalProperties": false, "required": ["required", "known"], "properties": { "required": { "type": "integer", "minimum": 0 }, "known": { "type": "integer", "minimum": 0 } } }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "clock": { "type": "object", "additionalProperties": false, "required": ["offsetSeconds", "warnings"], "properties": { "offsetSeconds": { "type": "number" }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "settings": { "type": "object", "additionalProperties": false, "required": ["warnings"], "properties": { "warnings": { "type": "array", "items": { "type": "string" } } } }, "rebuild": { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "plans", "rejected"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejected": { "type": "integer", "minimum": 0 } } }, "relay": { "type": "object", "additionalProperties": false, "properties": { "waiting": { "type": "integer", "minimum": 0 }, "oldestAt": { "type": "string", "format": "date-time" }, "oldestAgeSeconds": { "type": "number", "minimum": 0 } } }, "broker": { "type": "object", "additionalProperties": false, "required": ["observedAt", "queues", "deadLetters"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "queues": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "messages"], "properties": { "name": { "type": "string" }, "messages": { "type": "integer", "minimum": 0 } } } }, "deadLetters": { "type": "integer", "minimum": 0 } } }, "deadLetters": { "type": "object", "additionalProperties": false, "required": ["stored", "bytes", "redriving"], "properties": { "stored": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "redriving": { "type": "integer", "minimum": 0 } } }, "pauses": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["process", "part", "reason", "since", "seenAt"], "properties": { "process": { "type": "string" }, "part": { "type": "string" }, "reason": { "type": "string" }, "since": { "type": "string", "format": "date-time" }, "seenAt": { "type": "string", "format": "date-time" } } } }, "historyLost": { "type": "object", "additionalProperties": false, "required": ["foundAt", "before"], "properties": { "foundAt": { "type": "string", "format": "date-time" }, "before": { "type": "string", "format": "date-time" } } }, "drift": { "type": "object", "additionalProperties": false, "required": ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "buckets": { "type": "integer", "minimum": 0 }, "plans": { "type": "integer", "minimum": 0 }, "documents": { "type": "integer", "minimum": 0 }, "behind": { "type": "integer", "minimum": 0 }, "repairs": { "type": "integer", "minimum": 0 } } } } };
+var schema691 = { "type": "string", "enum": ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
 var pattern176 = new RegExp("^[0-9]{1,16}$", "u");
 function validate1215(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -9048,7 +9048,7 @@ function validate1215(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "pauses" }, message: "must have required property '" + "pauses" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema685.properties, key0)) {
+      if (!func3.call(schema687.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["observedAt", "store", "generation", "search", "history", "stream", "memory", "durability", "clock", "settings", "rebuild", "relay", "broker", "deadLetters", "pauses", "historyLost", "drift"] }, message: "must NOT have additional properties" });
       }
     }
@@ -9526,7 +9526,7 @@ function validate1215(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/state", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data44 === "wanted" || data44 === "filling" || data44 === "auditing" || data44 === "swapping" || data44 === "abandoning" || data44 === "ended")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/state", keyword: "enum", params: { allowedValues: schema689.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/state", keyword: "enum", params: { allowedValues: schema691.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data42.plans !== undefined && func3.call(data42, "plans")) {
@@ -10829,7 +10829,7 @@ function validate1229(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkPlanPage = validate1237;
-var schema585 = { "type": "object", "additionalProperties": false, "required": ["objectId", "_org", "planType", "creationDate", "revision", "etag"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "planType": { "type": "string" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "state": { "type": "string" }, "metalLevel": { "type": "string" }, "deductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "serviceCopay": { "$ref": "#/$defs/Amount" }, "coinsurance": { "$ref": "#/$defs/Coinsurance" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "premium": { "$ref": "#/$defs/Amount" }, "yearWithoutCare": { "$ref": "#/$defs/Amount" }, "yearWithDiabetes": { "$ref": "#/$defs/Amount" }, "yearAtMost": { "$ref": "#/$defs/Amount" }, "plan": { "$ref": "#/$defs/Plan" }, "highlights": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string" } } } } };
+var schema587 = { "type": "object", "additionalProperties": false, "required": ["objectId", "_org", "planType", "creationDate", "revision", "etag"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "planType": { "type": "string" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "state": { "type": "string" }, "metalLevel": { "type": "string" }, "deductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "serviceCopay": { "$ref": "#/$defs/Amount" }, "coinsurance": { "$ref": "#/$defs/Coinsurance" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "premium": { "$ref": "#/$defs/Amount" }, "yearWithoutCare": { "$ref": "#/$defs/Amount" }, "yearWithDiabetes": { "$ref": "#/$defs/Amount" }, "yearAtMost": { "$ref": "#/$defs/Amount" }, "plan": { "$ref": "#/$defs/Plan" }, "highlights": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string" } } } } };
 function validate281(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -10853,7 +10853,7 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "etag" }, message: "must have required property '" + "etag" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema585.properties, key0)) {
+      if (!func3.call(schema587.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "_org", "planType", "creationDate", "revision", "etag", "planName", "issuer", "planYear", "state", "metalLevel", "deductible", "outOfPocketLimit", "serviceCopay", "coinsurance", "deductibleApplies", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost", "plan", "highlights"] }, message: "must NOT have additional properties" });
       }
     }
@@ -13201,7 +13201,7 @@ function validate161(data, { instancePath = "", parentData, parentDataProperty, 
   validate161.errors = vErrors;
   return errors === 0;
 }
-var schema447 = { "type": "object", "additionalProperties": false, "required": ["status", "detail", "previous", "alternatives", "notes"], "properties": { "status": { "type": "string", "enum": ["same-plan", "other-plan", "other-insurer", "unknown-premium", "ended", "not-stored", "not-offered", "needs-zip-code", "ambiguous"] }, "detail": { "type": "string" }, "hasInsurerLeft": { "type": "boolean" }, "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" }, "expectedCareCost": { "$ref": "#/$defs/ExpectedCareCost" }, "expectedYearlyCost": { "$ref": "#/$defs/ExpectedYearlyCost" }, "badYearCost": { "$ref": "#/$defs/BadYearCost" }, "item": { "$ref": "#/$defs/QuoteItem" }, "alternatives": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["rules", "item"], "properties": { "rules": { "type": "array", "items": { "type": "string", "enum": ["similar", "similarOfSameInsurer", "similarOfAnotherInsurer", "worstCaseNearLowestCost", "expectedYearlyCost", "costOfAnotherInsurer"] } }, "item": { "$ref": "#/$defs/QuoteItem" }, "monthlySaving": { "type": "number" }, "yearlySaving": { "type": "number" } } } } }, "previous": { "type": "object", "additionalProperties": false, "required": ["planYear", "objectId"], "properties": { "planYear": { "type": "integer", "format": "int32" }, "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "variant": { "type": "string" }, "planType": { "type": "string" }, "isHsaEligible": { "type": "boolean" }, "premium": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" }, "subsidy": { "$ref": "#/$defs/Subsidy" } } }, "drugs": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["change", "previous", "next"], "properties": { "change": { "type": "string", "enum": ["loses-coverage", "gains-coverage", "other-tier", "new-restriction", "none", "unknown"] }, "previous": { "$ref": "#/$defs/QuotedDrug" }, "next": { "$ref": "#/$defs/QuotedDrug" } } } }, "notes": { "type": "array", "items": { "$ref": "#/$defs/Note" } } } };
+var schema447 = { "type": "object", "additionalProperties": false, "required": ["status", "detail", "previous", "alternatives", "notes"], "properties": { "status": { "type": "string", "enum": ["same-plan", "other-plan", "other-insurer", "unknown-premium", "ended", "not-stored", "not-offered", "needs-zip-code", "ambiguous"] }, "detail": { "type": "string" }, "hasInsurerLeft": { "type": "boolean" }, "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" }, "expectedCareCost": { "$ref": "#/$defs/ExpectedCareCost" }, "expectedYearlyCost": { "$ref": "#/$defs/ExpectedYearlyCost" }, "badYearCost": { "$ref": "#/$defs/BadYearCost" }, "item": { "$ref": "#/$defs/QuoteItem" }, "alternatives": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["rules", "isBestChoice", "item"], "properties": { "rules": { "type": "array", "items": { "type": "string", "enum": ["similar", "similarOfSameInsurer", "similarOfAnotherInsurer", "worstCaseNearLowestCost", "expectedYearlyCost", "costOfAnotherInsurer"] } }, "isBestChoice": { "type": "boolean" }, "item": { "$ref": "#/$defs/QuoteItem" }, "monthlySaving": { "type": "number" }, "yearlySaving": { "type": "number" } } } } }, "previous": { "type": "object", "additionalProperties": false, "required": ["planYear", "objectId"], "properties": { "planYear": { "type": "integer", "format": "int32" }, "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "variant": { "type": "string" }, "planType": { "type": "string" }, "isHsaEligible": { "type": "boolean" }, "deductible": { "$ref": "#/$defs/Dollars" }, "premium": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" }, "subsidy": { "$ref": "#/$defs/Subsidy" } } }, "carriedOver": { "type": "object", "additionalProperties": false, "properties": { "tribalMembers": { "type": "array", "items": { "type": "integer", "format": "int32" } }, "withoutProgram": { "type": "array", "items": { "type": "integer", "format": "int32" } }, "hasCatastrophicExemption": { "type": "boolean" } } }, "drugs": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["change", "previous", "next"], "properties": { "change": { "type": "string", "enum": ["loses-coverage", "gains-coverage", "other-tier", "new-restriction", "none", "unknown"] }, "previous": { "$ref": "#/$defs/QuotedDrug" }, "next": { "$ref": "#/$defs/QuotedDrug" } } } }, "notes": { "type": "array", "items": { "$ref": "#/$defs/Note" } } } };
 function validate215(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -13223,7 +13223,7 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
     }
     for (const key0 of Object.keys(data)) {
       if (!func3.call(schema447.properties, key0)) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["status", "detail", "hasInsurerLeft", "objectId", "planName", "issuer", "premium", "credit", "netPremium", "expectedCareCost", "expectedYearlyCost", "badYearCost", "item", "alternatives", "previous", "drugs", "notes"] }, message: "must NOT have additional properties" });
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["status", "detail", "hasInsurerLeft", "objectId", "planName", "issuer", "premium", "credit", "netPremium", "expectedCareCost", "expectedYearlyCost", "badYearCost", "item", "alternatives", "previous", "carriedOver", "drugs", "notes"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.status !== undefined && func3.call(data, "status")) {
@@ -13355,12 +13355,15 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
               if (data14.rules === undefined || !func3.call(data14, "rules")) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/alternatives/" + i0, keyword: "required", params: { missingProperty: "rules" }, message: "must have required property '" + "rules" + "'" });
               }
+              if (data14.isBestChoice === undefined || !func3.call(data14, "isBestChoice")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/alternatives/" + i0, keyword: "required", params: { missingProperty: "isBestChoice" }, message: "must have required property '" + "isBestChoice" + "'" });
+              }
               if (data14.item === undefined || !func3.call(data14, "item")) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/alternatives/" + i0, keyword: "required", params: { missingProperty: "item" }, message: "must have required property '" + "item" + "'" });
               }
               for (const key1 of Object.keys(data14)) {
-                if (!(key1 === "rules" || key1 === "item" || key1 === "monthlySaving" || key1 === "yearlySaving")) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/alternatives/" + i0, keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["rules", "item", "monthlySaving", "yearlySaving"] }, message: "must NOT have additional properties" });
+                if (!(key1 === "rules" || key1 === "isBestChoice" || key1 === "item" || key1 === "monthlySaving" || key1 === "yearlySaving")) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/alternatives/" + i0, keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["rules", "isBestChoice", "item", "monthlySaving", "yearlySaving"] }, message: "must NOT have additional properties" });
                 }
               }
               if (data14.rules !== undefined && func3.call(data14, "rules")) {
@@ -13380,6 +13383,11 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/alternatives/" + i0 + "/rules", keyword: "type", params: { type: "array" }, message: "must be array" });
                 }
               }
+              if (data14.isBestChoice !== undefined && func3.call(data14, "isBestChoice")) {
+                if (typeof data14.isBestChoice !== "boolean") {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/alternatives/" + i0 + "/isBestChoice", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
+                }
+              }
               if (data14.item !== undefined && func3.call(data14, "item")) {
                 if (!validate202(data14.item, { instancePath: instancePath + "/alternatives/" + i0 + "/item", parentData: data14, parentDataProperty: "item", rootData, dynamicAnchors })) {
                   vErrors = vErrors === null ? validate202.errors : append(vErrors, validate202.errors);
@@ -13387,14 +13395,14 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
                 }
               }
               if (data14.monthlySaving !== undefined && func3.call(data14, "monthlySaving")) {
-                let data18 = data14.monthlySaving;
-                if (!(typeof data18 == "number" && isFinite(data18))) {
+                let data19 = data14.monthlySaving;
+                if (!(typeof data19 == "number" && isFinite(data19))) {
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/alternatives/" + i0 + "/monthlySaving", keyword: "type", params: { type: "number" }, message: "must be number" });
                 }
               }
               if (data14.yearlySaving !== undefined && func3.call(data14, "yearlySaving")) {
-                let data19 = data14.yearlySaving;
-                if (!(typeof data19 == "number" && isFinite(data19))) {
+                let data20 = data14.yearlySaving;
+                if (!(typeof data20 == "number" && isFinite(data20))) {
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/alternatives/" + i0 + "/yearlySaving", keyword: "type", params: { type: "number" }, message: "must be number" });
                 }
               }
@@ -13418,97 +13426,107 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.previous !== undefined && func3.call(data, "previous")) {
-      let data20 = data.previous;
-      if (data20 && typeof data20 == "object" && !Array.isArray(data20)) {
-        if (data20.planYear === undefined || !func3.call(data20, "planYear")) {
+      let data21 = data.previous;
+      if (data21 && typeof data21 == "object" && !Array.isArray(data21)) {
+        if (data21.planYear === undefined || !func3.call(data21, "planYear")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous", keyword: "required", params: { missingProperty: "planYear" }, message: "must have required property '" + "planYear" + "'" });
         }
-        if (data20.objectId === undefined || !func3.call(data20, "objectId")) {
+        if (data21.objectId === undefined || !func3.call(data21, "objectId")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous", keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" });
         }
-        for (const key2 of Object.keys(data20)) {
+        for (const key2 of Object.keys(data21)) {
           if (!func3.call(schema447.properties.previous.properties, key2)) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous", keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["planYear", "objectId", "planName", "issuer", "metalLevel", "variant", "planType", "isHsaEligible", "premium", "credit", "netPremium", "subsidy"] }, message: "must NOT have additional properties" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous", keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["planYear", "objectId", "planName", "issuer", "metalLevel", "variant", "planType", "isHsaEligible", "deductible", "premium", "credit", "netPremium", "subsidy"] }, message: "must NOT have additional properties" });
           }
         }
-        if (data20.planYear !== undefined && func3.call(data20, "planYear")) {
-          let data21 = data20.planYear;
-          if (!(typeof data21 == "number" && (!(data21 % 1) && !isNaN(data21)) && isFinite(data21))) {
+        if (data21.planYear !== undefined && func3.call(data21, "planYear")) {
+          let data22 = data21.planYear;
+          if (!(typeof data22 == "number" && (!(data22 % 1) && !isNaN(data22)) && isFinite(data22))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous/planYear", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data21 == "number" && isFinite(data21)) {
-            if (!formats24.validate(data21)) {
+          if (typeof data22 == "number" && isFinite(data22)) {
+            if (!formats24.validate(data22)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous/planYear", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' });
             }
           }
         }
-        if (data20.objectId !== undefined && func3.call(data20, "objectId")) {
-          if (typeof data20.objectId !== "string") {
+        if (data21.objectId !== undefined && func3.call(data21, "objectId")) {
+          if (typeof data21.objectId !== "string") {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous/objectId", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
         }
-        if (data20.planName !== undefined && func3.call(data20, "planName")) {
-          if (typeof data20.planName !== "string") {
+        if (data21.planName !== undefined && func3.call(data21, "planName")) {
+          if (typeof data21.planName !== "string") {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous/planName", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
         }
-        if (data20.issuer !== undefined && func3.call(data20, "issuer")) {
-          if (typeof data20.issuer !== "string") {
+        if (data21.issuer !== undefined && func3.call(data21, "issuer")) {
+          if (typeof data21.issuer !== "string") {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous/issuer", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
         }
-        if (data20.metalLevel !== undefined && func3.call(data20, "metalLevel")) {
-          if (typeof data20.metalLevel !== "string") {
+        if (data21.metalLevel !== undefined && func3.call(data21, "metalLevel")) {
+          if (typeof data21.metalLevel !== "string") {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous/metalLevel", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
         }
-        if (data20.variant !== undefined && func3.call(data20, "variant")) {
-          if (typeof data20.variant !== "string") {
+        if (data21.variant !== undefined && func3.call(data21, "variant")) {
+          if (typeof data21.variant !== "string") {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous/variant", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
         }
-        if (data20.planType !== undefined && func3.call(data20, "planType")) {
-          if (typeof data20.planType !== "string") {
+        if (data21.planType !== undefined && func3.call(data21, "planType")) {
+          if (typeof data21.planType !== "string") {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous/planType", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
         }
-        if (data20.isHsaEligible !== undefined && func3.call(data20, "isHsaEligible")) {
-          if (typeof data20.isHsaEligible !== "boolean") {
+        if (data21.isHsaEligible !== undefined && func3.call(data21, "isHsaEligible")) {
+          if (typeof data21.isHsaEligible !== "boolean") {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous/isHsaEligible", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
           }
         }
-        if (data20.premium !== undefined && func3.call(data20, "premium")) {
-          let data29 = data20.premium;
-          if (typeof data29 == "number" && isFinite(data29)) {
-            if (data29 < 0 || isNaN(data29)) {
+        if (data21.deductible !== undefined && func3.call(data21, "deductible")) {
+          let data30 = data21.deductible;
+          if (typeof data30 == "number" && isFinite(data30)) {
+            if (data30 < 0 || isNaN(data30)) {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous/deductible", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+            }
+          } else {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous/deductible", keyword: "type", params: { type: "number" }, message: "must be number" });
+          }
+        }
+        if (data21.premium !== undefined && func3.call(data21, "premium")) {
+          let data31 = data21.premium;
+          if (typeof data31 == "number" && isFinite(data31)) {
+            if (data31 < 0 || isNaN(data31)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous/premium", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous/premium", keyword: "type", params: { type: "number" }, message: "must be number" });
           }
         }
-        if (data20.credit !== undefined && func3.call(data20, "credit")) {
-          let data30 = data20.credit;
-          if (typeof data30 == "number" && isFinite(data30)) {
-            if (data30 < 0 || isNaN(data30)) {
+        if (data21.credit !== undefined && func3.call(data21, "credit")) {
+          let data32 = data21.credit;
+          if (typeof data32 == "number" && isFinite(data32)) {
+            if (data32 < 0 || isNaN(data32)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous/credit", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous/credit", keyword: "type", params: { type: "number" }, message: "must be number" });
           }
         }
-        if (data20.netPremium !== undefined && func3.call(data20, "netPremium")) {
-          let data31 = data20.netPremium;
-          if (typeof data31 == "number" && isFinite(data31)) {
-            if (data31 < 0 || isNaN(data31)) {
+        if (data21.netPremium !== undefined && func3.call(data21, "netPremium")) {
+          let data33 = data21.netPremium;
+          if (typeof data33 == "number" && isFinite(data33)) {
+            if (data33 < 0 || isNaN(data33)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous/netPremium", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous/netPremium", keyword: "type", params: { type: "number" }, message: "must be number" });
           }
         }
-        if (data20.subsidy !== undefined && func3.call(data20, "subsidy")) {
-          if (!validate200(data20.subsidy, { instancePath: instancePath + "/previous/subsidy", parentData: data20, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
+        if (data21.subsidy !== undefined && func3.call(data21, "subsidy")) {
+          if (!validate200(data21.subsidy, { instancePath: instancePath + "/previous/subsidy", parentData: data21, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
             vErrors = vErrors === null ? validate200.errors : append(vErrors, validate200.errors);
             errors = vErrors.length;
           }
@@ -13517,50 +13535,105 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous", keyword: "type", params: { type: "object" }, message: "must be object" });
       }
     }
+    if (data.carriedOver !== undefined && func3.call(data, "carriedOver")) {
+      let data35 = data.carriedOver;
+      if (data35 && typeof data35 == "object" && !Array.isArray(data35)) {
+        for (const key3 of Object.keys(data35)) {
+          if (!(key3 === "tribalMembers" || key3 === "withoutProgram" || key3 === "hasCatastrophicExemption")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/carriedOver", keyword: "additionalProperties", params: { additionalProperty: key3, allowed: ["tribalMembers", "withoutProgram", "hasCatastrophicExemption"] }, message: "must NOT have additional properties" });
+          }
+        }
+        if (data35.tribalMembers !== undefined && func3.call(data35, "tribalMembers")) {
+          let data36 = data35.tribalMembers;
+          if (Array.isArray(data36)) {
+            const len2 = data36.length;
+            for (let i2 = 0;i2 < len2; i2++) {
+              let data37 = data36[i2];
+              if (!(typeof data37 == "number" && (!(data37 % 1) && !isNaN(data37)) && isFinite(data37))) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/carriedOver/tribalMembers/" + i2, keyword: "type", params: { type: "integer" }, message: "must be integer" });
+              }
+              if (typeof data37 == "number" && isFinite(data37)) {
+                if (!formats24.validate(data37)) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/carriedOver/tribalMembers/" + i2, keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' });
+                }
+              }
+            }
+          } else {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/carriedOver/tribalMembers", keyword: "type", params: { type: "array" }, message: "must be array" });
+          }
+        }
+        if (data35.withoutProgram !== undefined && func3.call(data35, "withoutProgram")) {
+          let data38 = data35.withoutProgram;
+          if (Array.isArray(data38)) {
+            const len3 = data38.length;
+            for (let i3 = 0;i3 < len3; i3++) {
+              let data39 = data38[i3];
+              if (!(typeof data39 == "number" && (!(data39 % 1) && !isNaN(data39)) && isFinite(data39))) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/carriedOver/withoutProgram/" + i3, keyword: "type", params: { type: "integer" }, message: "must be integer" });
+              }
+              if (typeof data39 == "number" && isFinite(data39)) {
+                if (!formats24.validate(data39)) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/carriedOver/withoutProgram/" + i3, keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' });
+                }
+              }
+            }
+          } else {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/carriedOver/withoutProgram", keyword: "type", params: { type: "array" }, message: "must be array" });
+          }
+        }
+        if (data35.hasCatastrophicExemption !== undefined && func3.call(data35, "hasCatastrophicExemption")) {
+          if (typeof data35.hasCatastrophicExemption !== "boolean") {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/carriedOver/hasCatastrophicExemption", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
+          }
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/carriedOver", keyword: "type", params: { type: "object" }, message: "must be object" });
+      }
+    }
     if (data.drugs !== undefined && func3.call(data, "drugs")) {
-      let data33 = data.drugs;
-      if (Array.isArray(data33)) {
-        const len2 = data33.length;
-        for (let i2 = 0;i2 < len2; i2++) {
-          let data34 = data33[i2];
-          if (data34 && typeof data34 == "object" && !Array.isArray(data34)) {
-            if (data34.change === undefined || !func3.call(data34, "change")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i2, keyword: "required", params: { missingProperty: "change" }, message: "must have required property '" + "change" + "'" });
+      let data41 = data.drugs;
+      if (Array.isArray(data41)) {
+        const len4 = data41.length;
+        for (let i4 = 0;i4 < len4; i4++) {
+          let data42 = data41[i4];
+          if (data42 && typeof data42 == "object" && !Array.isArray(data42)) {
+            if (data42.change === undefined || !func3.call(data42, "change")) {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i4, keyword: "required", params: { missingProperty: "change" }, message: "must have required property '" + "change" + "'" });
             }
-            if (data34.previous === undefined || !func3.call(data34, "previous")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i2, keyword: "required", params: { missingProperty: "previous" }, message: "must have required property '" + "previous" + "'" });
+            if (data42.previous === undefined || !func3.call(data42, "previous")) {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i4, keyword: "required", params: { missingProperty: "previous" }, message: "must have required property '" + "previous" + "'" });
             }
-            if (data34.next === undefined || !func3.call(data34, "next")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i2, keyword: "required", params: { missingProperty: "next" }, message: "must have required property '" + "next" + "'" });
+            if (data42.next === undefined || !func3.call(data42, "next")) {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i4, keyword: "required", params: { missingProperty: "next" }, message: "must have required property '" + "next" + "'" });
             }
-            for (const key3 of Object.keys(data34)) {
-              if (!(key3 === "change" || key3 === "previous" || key3 === "next")) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i2, keyword: "additionalProperties", params: { additionalProperty: key3, allowed: ["change", "previous", "next"] }, message: "must NOT have additional properties" });
+            for (const key4 of Object.keys(data42)) {
+              if (!(key4 === "change" || key4 === "previous" || key4 === "next")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i4, keyword: "additionalProperties", params: { additionalProperty: key4, allowed: ["change", "previous", "next"] }, message: "must NOT have additional properties" });
               }
             }
-            if (data34.change !== undefined && func3.call(data34, "change")) {
-              let data35 = data34.change;
-              if (typeof data35 !== "string") {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i2 + "/change", keyword: "type", params: { type: "string" }, message: "must be string" });
+            if (data42.change !== undefined && func3.call(data42, "change")) {
+              let data43 = data42.change;
+              if (typeof data43 !== "string") {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i4 + "/change", keyword: "type", params: { type: "string" }, message: "must be string" });
               }
-              if (!(data35 === "loses-coverage" || data35 === "gains-coverage" || data35 === "other-tier" || data35 === "new-restriction" || data35 === "none" || data35 === "unknown")) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i2 + "/change", keyword: "enum", params: { allowedValues: schema447.properties.drugs.items.properties.change.enum }, message: "must be equal to one of the allowed values" });
+              if (!(data43 === "loses-coverage" || data43 === "gains-coverage" || data43 === "other-tier" || data43 === "new-restriction" || data43 === "none" || data43 === "unknown")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i4 + "/change", keyword: "enum", params: { allowedValues: schema447.properties.drugs.items.properties.change.enum }, message: "must be equal to one of the allowed values" });
               }
             }
-            if (data34.previous !== undefined && func3.call(data34, "previous")) {
-              if (!validate203(data34.previous, { instancePath: instancePath + "/drugs/" + i2 + "/previous", parentData: data34, parentDataProperty: "previous", rootData, dynamicAnchors })) {
+            if (data42.previous !== undefined && func3.call(data42, "previous")) {
+              if (!validate203(data42.previous, { instancePath: instancePath + "/drugs/" + i4 + "/previous", parentData: data42, parentDataProperty: "previous", rootData, dynamicAnchors })) {
                 vErrors = vErrors === null ? validate203.errors : append(vErrors, validate203.errors);
                 errors = vErrors.length;
               }
             }
-            if (data34.next !== undefined && func3.call(data34, "next")) {
-              if (!validate203(data34.next, { instancePath: instancePath + "/drugs/" + i2 + "/next", parentData: data34, parentDataProperty: "next", rootData, dynamicAnchors })) {
+            if (data42.next !== undefined && func3.call(data42, "next")) {
+              if (!validate203(data42.next, { instancePath: instancePath + "/drugs/" + i4 + "/next", parentData: data42, parentDataProperty: "next", rootData, dynamicAnchors })) {
                 vErrors = vErrors === null ? validate203.errors : append(vErrors, validate203.errors);
                 errors = vErrors.length;
               }
             }
           } else {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i2, keyword: "type", params: { type: "object" }, message: "must be object" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i4, keyword: "type", params: { type: "object" }, message: "must be object" });
           }
         }
       } else {
@@ -13568,11 +13641,11 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.notes !== undefined && func3.call(data, "notes")) {
-      let data38 = data.notes;
-      if (Array.isArray(data38)) {
-        const len3 = data38.length;
-        for (let i3 = 0;i3 < len3; i3++) {
-          if (!validate149(data38[i3], { instancePath: instancePath + "/notes/" + i3, parentData: data38, parentDataProperty: i3, rootData, dynamicAnchors })) {
+      let data46 = data.notes;
+      if (Array.isArray(data46)) {
+        const len5 = data46.length;
+        for (let i5 = 0;i5 < len5; i5++) {
+          if (!validate149(data46[i5], { instancePath: instancePath + "/notes/" + i5, parentData: data46, parentDataProperty: i5, rootData, dynamicAnchors })) {
             vErrors = vErrors === null ? validate149.errors : append(vErrors, validate149.errors);
             errors = vErrors.length;
           }
@@ -15235,7 +15308,7 @@ function validate1257(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkRebuild = validate1262;
-var schema698 = { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "generation": { "type": "string" }, "mapping": { "type": "string" }, "startedBy": { "$ref": "#/$defs/Actor" }, "requestedAt": { "type": "string", "format": "date-time" }, "beganAt": { "type": "string", "format": "date-time" }, "endedAt": { "type": "string", "format": "date-time" }, "outcome": { "type": "string", "enum": ["finished", "failed", "abandoned"] }, "reason": { "type": "string" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejections": { "type": "object", "additionalProperties": false, "required": ["count", "isComplete", "items"], "properties": { "count": { "type": "integer", "minimum": 0 }, "isComplete": { "type": "boolean" }, "items": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "revision", "reason"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "reason": { "type": "string" } } } } } } } } };
+var schema700 = { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "generation": { "type": "string" }, "mapping": { "type": "string" }, "startedBy": { "$ref": "#/$defs/Actor" }, "requestedAt": { "type": "string", "format": "date-time" }, "beganAt": { "type": "string", "format": "date-time" }, "endedAt": { "type": "string", "format": "date-time" }, "outcome": { "type": "string", "enum": ["finished", "failed", "abandoned"] }, "reason": { "type": "string" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejections": { "type": "object", "additionalProperties": false, "required": ["count", "isComplete", "items"], "properties": { "count": { "type": "integer", "minimum": 0 }, "isComplete": { "type": "boolean" }, "items": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "revision", "reason"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "reason": { "type": "string" } } } } } } } } };
 function validate1263(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -15262,7 +15335,7 @@ function validate1263(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "rejections" }, message: "must have required property '" + "rejections" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema698.properties, key0)) {
+      if (!func3.call(schema700.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["rebuildId", "state", "generation", "mapping", "startedBy", "requestedAt", "beganAt", "endedAt", "outcome", "reason", "plans", "rejections"] }, message: "must NOT have additional properties" });
       }
     }
@@ -15282,7 +15355,7 @@ function validate1263(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "wanted" || data1 === "filling" || data1 === "auditing" || data1 === "swapping" || data1 === "abandoning" || data1 === "ended")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema689.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema691.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.generation !== undefined && func3.call(data, "generation")) {
@@ -15336,7 +15409,7 @@ function validate1263(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/outcome", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data8 === "finished" || data8 === "failed" || data8 === "abandoned")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/outcome", keyword: "enum", params: { allowedValues: schema698.properties.outcome.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/outcome", keyword: "enum", params: { allowedValues: schema700.properties.outcome.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -15591,7 +15664,7 @@ function validate1139(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkRevision = validate1267;
-var schema640 = { "type": "string", "enum": ["create", "replace", "patch", "delete", "repair"] };
+var schema642 = { "type": "string", "enum": ["create", "replace", "patch", "delete", "repair"] };
 function validate1268(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -15639,7 +15712,7 @@ function validate1268(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema640.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema642.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.at !== undefined && func3.call(data, "at")) {
@@ -15810,7 +15883,7 @@ function validate302(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema640.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema642.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.at !== undefined && func3.call(data, "at")) {
@@ -15939,9 +16012,9 @@ function validate1272(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkSearchRequest = validate1276;
-var schema761 = { "type": "object", "additionalProperties": false, "properties": { "query": { "$ref": "#/$defs/SearchQuery" }, "size": { "type": "integer", "minimum": 0, "maximum": 100 }, "sort": { "$ref": "#/$defs/SearchSort" }, "aggs": { "$ref": "#/$defs/SearchAggregations" }, "highlight": { "$ref": "#/$defs/SearchHighlight" }, "_source": { "$ref": "#/$defs/SearchSource" }, "track_total_hits": { "anyOf": [{ "title": "a boolean", "type": "boolean" }, { "title": "an integer from 1 to 100000", "type": "integer", "minimum": 1, "maximum": 1e5 }] }, "paged": { "type": "boolean" }, "cursor": { "type": "string", "minLength": 1, "maxLength": 32768 } } };
-var schema762 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "match": { "$ref": "#/$defs/MatchClause" }, "match_phrase": { "$ref": "#/$defs/MatchPhraseClause" }, "multi_match": { "$ref": "#/$defs/MultiMatchClause" }, "term": { "$ref": "#/$defs/TermClause" }, "terms": { "$ref": "#/$defs/TermsClause" }, "range": { "$ref": "#/$defs/RangeClause" }, "exists": { "$ref": "#/$defs/ExistsClause" }, "prefix": { "$ref": "#/$defs/PrefixClause" }, "ids": { "$ref": "#/$defs/IdsClause" }, "bool": { "$ref": "#/$defs/BoolClause" }, "has_child": { "$ref": "#/$defs/HasChildClause" }, "has_parent": { "$ref": "#/$defs/HasParentClause" }, "parent_id": { "$ref": "#/$defs/ParentIdClause" }, "match_all": { "$ref": "#/$defs/MatchAllClause" } } };
-var schema763 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_id": { "$ref": "#/$defs/MatchWhole" }, "planId": { "$ref": "#/$defs/MatchWhole" }, "_org": { "$ref": "#/$defs/MatchWhole" }, "objectId": { "$ref": "#/$defs/MatchWhole" }, "objectType": { "$ref": "#/$defs/MatchWhole" }, "planType": { "$ref": "#/$defs/MatchWhole" }, "creationDate": { "$ref": "#/$defs/MatchDate" }, "planName": { "$ref": "#/$defs/MatchWords" }, "planName.keyword": { "$ref": "#/$defs/MatchWhole" }, "issuer": { "$ref": "#/$defs/MatchWhole" }, "planYear": { "$ref": "#/$defs/MatchNumber" }, "validFrom": { "$ref": "#/$defs/MatchDate" }, "validTo": { "$ref": "#/$defs/MatchDate" }, "state": { "$ref": "#/$defs/MatchWhole" }, "market": { "$ref": "#/$defs/MatchWhole" }, "metalLevel": { "$ref": "#/$defs/MatchWhole" }, "birthCost": { "$ref": "#/$defs/MatchNumber" }, "diabetesCost": { "$ref": "#/$defs/MatchNumber" }, "fractureCost": { "$ref": "#/$defs/MatchNumber" }, "deductible": { "$ref": "#/$defs/MatchNumber" }, "copay": { "$ref": "#/$defs/MatchNumber" }, "familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" }, "name": { "$ref": "#/$defs/MatchWords" }, "name.keyword": { "$ref": "#/$defs/MatchWhole" }, "code": { "$ref": "#/$defs/MatchWhole" }, "covered": { "$ref": "#/$defs/MatchFlag" }, "coinsurance": { "$ref": "#/$defs/MatchNumber" }, "deductibleApplies": { "$ref": "#/$defs/MatchWhole" } } };
+var schema763 = { "type": "object", "additionalProperties": false, "properties": { "query": { "$ref": "#/$defs/SearchQuery" }, "size": { "type": "integer", "minimum": 0, "maximum": 100 }, "sort": { "$ref": "#/$defs/SearchSort" }, "aggs": { "$ref": "#/$defs/SearchAggregations" }, "highlight": { "$ref": "#/$defs/SearchHighlight" }, "_source": { "$ref": "#/$defs/SearchSource" }, "track_total_hits": { "anyOf": [{ "title": "a boolean", "type": "boolean" }, { "title": "an integer from 1 to 100000", "type": "integer", "minimum": 1, "maximum": 1e5 }] }, "paged": { "type": "boolean" }, "cursor": { "type": "string", "minLength": 1, "maxLength": 32768 } } };
+var schema764 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "match": { "$ref": "#/$defs/MatchClause" }, "match_phrase": { "$ref": "#/$defs/MatchPhraseClause" }, "multi_match": { "$ref": "#/$defs/MultiMatchClause" }, "term": { "$ref": "#/$defs/TermClause" }, "terms": { "$ref": "#/$defs/TermsClause" }, "range": { "$ref": "#/$defs/RangeClause" }, "exists": { "$ref": "#/$defs/ExistsClause" }, "prefix": { "$ref": "#/$defs/PrefixClause" }, "ids": { "$ref": "#/$defs/IdsClause" }, "bool": { "$ref": "#/$defs/BoolClause" }, "has_child": { "$ref": "#/$defs/HasChildClause" }, "has_parent": { "$ref": "#/$defs/HasParentClause" }, "parent_id": { "$ref": "#/$defs/ParentIdClause" }, "match_all": { "$ref": "#/$defs/MatchAllClause" } } };
+var schema765 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_id": { "$ref": "#/$defs/MatchWhole" }, "planId": { "$ref": "#/$defs/MatchWhole" }, "_org": { "$ref": "#/$defs/MatchWhole" }, "objectId": { "$ref": "#/$defs/MatchWhole" }, "objectType": { "$ref": "#/$defs/MatchWhole" }, "planType": { "$ref": "#/$defs/MatchWhole" }, "creationDate": { "$ref": "#/$defs/MatchDate" }, "planName": { "$ref": "#/$defs/MatchWords" }, "planName.keyword": { "$ref": "#/$defs/MatchWhole" }, "issuer": { "$ref": "#/$defs/MatchWhole" }, "planYear": { "$ref": "#/$defs/MatchNumber" }, "validFrom": { "$ref": "#/$defs/MatchDate" }, "validTo": { "$ref": "#/$defs/MatchDate" }, "state": { "$ref": "#/$defs/MatchWhole" }, "market": { "$ref": "#/$defs/MatchWhole" }, "metalLevel": { "$ref": "#/$defs/MatchWhole" }, "birthCost": { "$ref": "#/$defs/MatchNumber" }, "diabetesCost": { "$ref": "#/$defs/MatchNumber" }, "fractureCost": { "$ref": "#/$defs/MatchNumber" }, "deductible": { "$ref": "#/$defs/MatchNumber" }, "copay": { "$ref": "#/$defs/MatchNumber" }, "familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" }, "name": { "$ref": "#/$defs/MatchWords" }, "name.keyword": { "$ref": "#/$defs/MatchWhole" }, "code": { "$ref": "#/$defs/MatchWhole" }, "covered": { "$ref": "#/$defs/MatchFlag" }, "coinsurance": { "$ref": "#/$defs/MatchNumber" }, "deductibleApplies": { "$ref": "#/$defs/MatchWhole" } } };
 function validate382(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -16252,7 +16325,7 @@ function validate390(data, { instancePath = "", parentData, parentDataProperty, 
   validate390.errors = vErrors;
   return errors === 0;
 }
-var schema774 = { "type": "object", "additionalProperties": false, "required": ["query"], "properties": { "query": { "$ref": "#/$defs/SearchText" }, "operator": { "type": "string", "enum": ["or", "and"] }, "boost": { "$ref": "#/$defs/Boost" } } };
+var schema776 = { "type": "object", "additionalProperties": false, "required": ["query"], "properties": { "query": { "$ref": "#/$defs/SearchText" }, "operator": { "type": "string", "enum": ["or", "and"] }, "boost": { "$ref": "#/$defs/Boost" } } };
 function validate395(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -16287,7 +16360,7 @@ function validate395(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "or" || data1 === "and")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "enum", params: { allowedValues: schema774.properties.operator.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "enum", params: { allowedValues: schema776.properties.operator.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.boost !== undefined && func3.call(data, "boost")) {
@@ -16553,7 +16626,7 @@ function validate380(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema763.properties, key0)) {
+      if (!func3.call(schema765.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
@@ -16927,8 +17000,8 @@ function validate432(data, { instancePath = "", parentData, parentDataProperty, 
   validate432.errors = vErrors;
   return errors === 0;
 }
-var schema788 = { "type": "object", "additionalProperties": false, "required": ["query", "fields"], "properties": { "query": { "$ref": "#/$defs/SearchText" }, "fields": { "type": "array", "minItems": 1, "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/WordsField" } } }, "type": { "type": "string", "enum": ["best_fields", "most_fields", "phrase"] }, "operator": { "type": "string", "enum": ["or", "and"] }, "boost": { "$ref": "#/$defs/Boost" } } };
-var schema790 = { "type": "string", "enum": ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
+var schema790 = { "type": "object", "additionalProperties": false, "required": ["query", "fields"], "properties": { "query": { "$ref": "#/$defs/SearchText" }, "fields": { "type": "array", "minItems": 1, "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/WordsField" } } }, "type": { "type": "string", "enum": ["best_fields", "most_fields", "phrase"] }, "operator": { "type": "string", "enum": ["or", "and"] }, "boost": { "$ref": "#/$defs/Boost" } } };
+var schema792 = { "type": "string", "enum": ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
 function validate439(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -16989,7 +17062,7 @@ function validate439(data, { instancePath = "", parentData, parentDataProperty, 
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
             }
             if (!(data2 === "_org" || data2 === "objectId" || data2 === "objectType" || data2 === "planType" || data2 === "planName" || data2 === "planName.keyword" || data2 === "issuer" || data2 === "state" || data2 === "market" || data2 === "metalLevel" || data2 === "name" || data2 === "name.keyword" || data2 === "code" || data2 === "deductibleApplies")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields/" + i0, keyword: "enum", params: { allowedValues: schema790.enum }, message: "must be equal to one of the allowed values" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields/" + i0, keyword: "enum", params: { allowedValues: schema792.enum }, message: "must be equal to one of the allowed values" });
             }
           }
         }
@@ -17016,7 +17089,7 @@ function validate439(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data3 === "best_fields" || data3 === "most_fields" || data3 === "phrase")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema788.properties.type.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema790.properties.type.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.operator !== undefined && func3.call(data, "operator")) {
@@ -17025,7 +17098,7 @@ function validate439(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data4 === "or" || data4 === "and")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "enum", params: { allowedValues: schema788.properties.operator.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "enum", params: { allowedValues: schema790.properties.operator.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.boost !== undefined && func3.call(data, "boost")) {
@@ -17047,7 +17120,7 @@ function validate439(data, { instancePath = "", parentData, parentDataProperty, 
   validate439.errors = vErrors;
   return errors === 0;
 }
-var schema792 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_id": { "$ref": "#/$defs/TermText" }, "planId": { "$ref": "#/$defs/TermText" }, "relation": { "$ref": "#/$defs/TermRelation" }, "revision": { "$ref": "#/$defs/TermNumber" }, "_org": { "$ref": "#/$defs/TermText" }, "objectId": { "$ref": "#/$defs/TermText" }, "objectType": { "$ref": "#/$defs/TermText" }, "planType": { "$ref": "#/$defs/TermText" }, "creationDate": { "$ref": "#/$defs/TermDate" }, "planName.keyword": { "$ref": "#/$defs/TermText" }, "issuer": { "$ref": "#/$defs/TermText" }, "planYear": { "$ref": "#/$defs/TermNumber" }, "validFrom": { "$ref": "#/$defs/TermDate" }, "validTo": { "$ref": "#/$defs/TermDate" }, "state": { "$ref": "#/$defs/TermText" }, "market": { "$ref": "#/$defs/TermText" }, "metalLevel": { "$ref": "#/$defs/TermText" }, "birthCost": { "$ref": "#/$defs/TermNumber" }, "diabetesCost": { "$ref": "#/$defs/TermNumber" }, "fractureCost": { "$ref": "#/$defs/TermNumber" }, "deductible": { "$ref": "#/$defs/TermNumber" }, "copay": { "$ref": "#/$defs/TermNumber" }, "familyDeductible": { "$ref": "#/$defs/TermNumber" }, "drugDeductible": { "$ref": "#/$defs/TermNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/TermNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/TermNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/TermNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/TermNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/TermNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/TermNumber" }, "name.keyword": { "$ref": "#/$defs/TermText" }, "code": { "$ref": "#/$defs/TermText" }, "covered": { "$ref": "#/$defs/TermFlag" }, "coinsurance": { "$ref": "#/$defs/TermNumber" }, "deductibleApplies": { "$ref": "#/$defs/TermText" } } };
+var schema794 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_id": { "$ref": "#/$defs/TermText" }, "planId": { "$ref": "#/$defs/TermText" }, "relation": { "$ref": "#/$defs/TermRelation" }, "revision": { "$ref": "#/$defs/TermNumber" }, "_org": { "$ref": "#/$defs/TermText" }, "objectId": { "$ref": "#/$defs/TermText" }, "objectType": { "$ref": "#/$defs/TermText" }, "planType": { "$ref": "#/$defs/TermText" }, "creationDate": { "$ref": "#/$defs/TermDate" }, "planName.keyword": { "$ref": "#/$defs/TermText" }, "issuer": { "$ref": "#/$defs/TermText" }, "planYear": { "$ref": "#/$defs/TermNumber" }, "validFrom": { "$ref": "#/$defs/TermDate" }, "validTo": { "$ref": "#/$defs/TermDate" }, "state": { "$ref": "#/$defs/TermText" }, "market": { "$ref": "#/$defs/TermText" }, "metalLevel": { "$ref": "#/$defs/TermText" }, "birthCost": { "$ref": "#/$defs/TermNumber" }, "diabetesCost": { "$ref": "#/$defs/TermNumber" }, "fractureCost": { "$ref": "#/$defs/TermNumber" }, "deductible": { "$ref": "#/$defs/TermNumber" }, "copay": { "$ref": "#/$defs/TermNumber" }, "familyDeductible": { "$ref": "#/$defs/TermNumber" }, "drugDeductible": { "$ref": "#/$defs/TermNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/TermNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/TermNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/TermNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/TermNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/TermNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/TermNumber" }, "name.keyword": { "$ref": "#/$defs/TermText" }, "code": { "$ref": "#/$defs/TermText" }, "covered": { "$ref": "#/$defs/TermFlag" }, "coinsurance": { "$ref": "#/$defs/TermNumber" }, "deductibleApplies": { "$ref": "#/$defs/TermText" } } };
 function validate443(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -17155,7 +17228,7 @@ function validate442(data, { instancePath = "", parentData, parentDataProperty, 
   validate442.errors = vErrors;
   return errors === 0;
 }
-var schema798 = { "type": "string", "enum": ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+var schema800 = { "type": "string", "enum": ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
 function validate448(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -17174,7 +17247,7 @@ function validate448(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "plan" || data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "enum", params: { allowedValues: schema798.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "enum", params: { allowedValues: schema800.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.boost !== undefined && func3.call(data, "boost")) {
@@ -17207,7 +17280,7 @@ function validate447(data, { instancePath = "", parentData, parentDataProperty, 
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "plan" || data === "planCostShare" || data === "linkedPlanService" || data === "linkedService" || data === "planserviceCostShare" || data === "benefit" || data === "planCostShares" || data === "linkedPlanServices" || data === "planserviceCostShares" || data === "benefits")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema798.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema800.enum }, message: "must be equal to one of the allowed values" });
   }
   var _valid0 = _errs1 === errors;
   valid0 = valid0 || _valid0;
@@ -17636,7 +17709,7 @@ function validate441(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema792.properties, key0)) {
+      if (!func3.call(schema794.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
@@ -17856,7 +17929,7 @@ function validate441(data, { instancePath = "", parentData, parentDataProperty, 
   validate441.errors = vErrors;
   return errors === 0;
 }
-var schema813 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_id": { "$ref": "#/$defs/TermsText" }, "planId": { "$ref": "#/$defs/TermsText" }, "_org": { "$ref": "#/$defs/TermsText" }, "objectId": { "$ref": "#/$defs/TermsText" }, "objectType": { "$ref": "#/$defs/TermsText" }, "planType": { "$ref": "#/$defs/TermsText" }, "creationDate": { "$ref": "#/$defs/TermsDate" }, "planName.keyword": { "$ref": "#/$defs/TermsText" }, "issuer": { "$ref": "#/$defs/TermsText" }, "planYear": { "$ref": "#/$defs/TermsNumber" }, "validFrom": { "$ref": "#/$defs/TermsDate" }, "validTo": { "$ref": "#/$defs/TermsDate" }, "state": { "$ref": "#/$defs/TermsText" }, "market": { "$ref": "#/$defs/TermsText" }, "metalLevel": { "$ref": "#/$defs/TermsText" }, "birthCost": { "$ref": "#/$defs/TermsNumber" }, "diabetesCost": { "$ref": "#/$defs/TermsNumber" }, "fractureCost": { "$ref": "#/$defs/TermsNumber" }, "deductible": { "$ref": "#/$defs/TermsNumber" }, "copay": { "$ref": "#/$defs/TermsNumber" }, "familyDeductible": { "$ref": "#/$defs/TermsNumber" }, "drugDeductible": { "$ref": "#/$defs/TermsNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/TermsNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/TermsNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/TermsNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/TermsNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/TermsNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/TermsNumber" }, "name.keyword": { "$ref": "#/$defs/TermsText" }, "code": { "$ref": "#/$defs/TermsText" }, "coinsurance": { "$ref": "#/$defs/TermsNumber" }, "deductibleApplies": { "$ref": "#/$defs/TermsText" } } };
+var schema815 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_id": { "$ref": "#/$defs/TermsText" }, "planId": { "$ref": "#/$defs/TermsText" }, "_org": { "$ref": "#/$defs/TermsText" }, "objectId": { "$ref": "#/$defs/TermsText" }, "objectType": { "$ref": "#/$defs/TermsText" }, "planType": { "$ref": "#/$defs/TermsText" }, "creationDate": { "$ref": "#/$defs/TermsDate" }, "planName.keyword": { "$ref": "#/$defs/TermsText" }, "issuer": { "$ref": "#/$defs/TermsText" }, "planYear": { "$ref": "#/$defs/TermsNumber" }, "validFrom": { "$ref": "#/$defs/TermsDate" }, "validTo": { "$ref": "#/$defs/TermsDate" }, "state": { "$ref": "#/$defs/TermsText" }, "market": { "$ref": "#/$defs/TermsText" }, "metalLevel": { "$ref": "#/$defs/TermsText" }, "birthCost": { "$ref": "#/$defs/TermsNumber" }, "diabetesCost": { "$ref": "#/$defs/TermsNumber" }, "fractureCost": { "$ref": "#/$defs/TermsNumber" }, "deductible": { "$ref": "#/$defs/TermsNumber" }, "copay": { "$ref": "#/$defs/TermsNumber" }, "familyDeductible": { "$ref": "#/$defs/TermsNumber" }, "drugDeductible": { "$ref": "#/$defs/TermsNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/TermsNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/TermsNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/TermsNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/TermsNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/TermsNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/TermsNumber" }, "name.keyword": { "$ref": "#/$defs/TermsText" }, "code": { "$ref": "#/$defs/TermsText" }, "coinsurance": { "$ref": "#/$defs/TermsNumber" }, "deductibleApplies": { "$ref": "#/$defs/TermsText" } } };
 function validate494(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -18036,7 +18109,7 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema813.properties, key0)) {
+      if (!func3.call(schema815.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
@@ -18853,7 +18926,7 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
   validate493.errors = vErrors;
   return errors === 0;
 }
-var schema833 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "revision": { "$ref": "#/$defs/RangeNumber" }, "creationDate": { "$ref": "#/$defs/RangeDate" }, "planYear": { "$ref": "#/$defs/RangeNumber" }, "validFrom": { "$ref": "#/$defs/RangeDate" }, "validTo": { "$ref": "#/$defs/RangeDate" }, "birthCost": { "$ref": "#/$defs/RangeNumber" }, "diabetesCost": { "$ref": "#/$defs/RangeNumber" }, "fractureCost": { "$ref": "#/$defs/RangeNumber" }, "deductible": { "$ref": "#/$defs/RangeNumber" }, "copay": { "$ref": "#/$defs/RangeNumber" }, "familyDeductible": { "$ref": "#/$defs/RangeNumber" }, "drugDeductible": { "$ref": "#/$defs/RangeNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/RangeNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/RangeNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/RangeNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/RangeNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/RangeNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/RangeNumber" }, "coinsurance": { "$ref": "#/$defs/RangeNumber" } } };
+var schema835 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "revision": { "$ref": "#/$defs/RangeNumber" }, "creationDate": { "$ref": "#/$defs/RangeDate" }, "planYear": { "$ref": "#/$defs/RangeNumber" }, "validFrom": { "$ref": "#/$defs/RangeDate" }, "validTo": { "$ref": "#/$defs/RangeDate" }, "birthCost": { "$ref": "#/$defs/RangeNumber" }, "diabetesCost": { "$ref": "#/$defs/RangeNumber" }, "fractureCost": { "$ref": "#/$defs/RangeNumber" }, "deductible": { "$ref": "#/$defs/RangeNumber" }, "copay": { "$ref": "#/$defs/RangeNumber" }, "familyDeductible": { "$ref": "#/$defs/RangeNumber" }, "drugDeductible": { "$ref": "#/$defs/RangeNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/RangeNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/RangeNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/RangeNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/RangeNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/RangeNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/RangeNumber" }, "coinsurance": { "$ref": "#/$defs/RangeNumber" } } };
 function validate515(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -19207,7 +19280,7 @@ function validate514(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema833.properties, key0)) {
+      if (!func3.call(schema835.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["revision", "creationDate", "planYear", "validFrom", "validTo", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] }, message: "must NOT have additional properties" });
       }
     }
@@ -19331,7 +19404,7 @@ function validate514(data, { instancePath = "", parentData, parentDataProperty, 
   validate514.errors = vErrors;
   return errors === 0;
 }
-var schema843 = { "type": "string", "enum": ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+var schema845 = { "type": "string", "enum": ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
 function validate537(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -19350,7 +19423,7 @@ function validate537(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planId" || data0 === "relation" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema843.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema845.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.boost !== undefined && func3.call(data, "boost")) {
@@ -19372,7 +19445,7 @@ function validate537(data, { instancePath = "", parentData, parentDataProperty, 
   validate537.errors = vErrors;
   return errors === 0;
 }
-var schema845 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "planId": { "$ref": "#/$defs/TermText" }, "_org": { "$ref": "#/$defs/TermText" }, "objectId": { "$ref": "#/$defs/TermText" }, "objectType": { "$ref": "#/$defs/TermText" }, "planType": { "$ref": "#/$defs/TermText" }, "planName.keyword": { "$ref": "#/$defs/TermText" }, "issuer": { "$ref": "#/$defs/TermText" }, "state": { "$ref": "#/$defs/TermText" }, "market": { "$ref": "#/$defs/TermText" }, "metalLevel": { "$ref": "#/$defs/TermText" }, "name.keyword": { "$ref": "#/$defs/TermText" }, "code": { "$ref": "#/$defs/TermText" }, "deductibleApplies": { "$ref": "#/$defs/TermText" } } };
+var schema847 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "planId": { "$ref": "#/$defs/TermText" }, "_org": { "$ref": "#/$defs/TermText" }, "objectId": { "$ref": "#/$defs/TermText" }, "objectType": { "$ref": "#/$defs/TermText" }, "planType": { "$ref": "#/$defs/TermText" }, "planName.keyword": { "$ref": "#/$defs/TermText" }, "issuer": { "$ref": "#/$defs/TermText" }, "state": { "$ref": "#/$defs/TermText" }, "market": { "$ref": "#/$defs/TermText" }, "metalLevel": { "$ref": "#/$defs/TermText" }, "name.keyword": { "$ref": "#/$defs/TermText" }, "code": { "$ref": "#/$defs/TermText" }, "deductibleApplies": { "$ref": "#/$defs/TermText" } } };
 function validate539(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -19384,7 +19457,7 @@ function validate539(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema845.properties, key0)) {
+      if (!func3.call(schema847.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planId", "_org", "objectId", "objectType", "planType", "planName.keyword", "issuer", "state", "market", "metalLevel", "name.keyword", "code", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
@@ -19664,12 +19737,12 @@ function validate557(data, { instancePath = "", parentData, parentDataProperty, 
   validate557.errors = vErrors;
   return errors === 0;
 }
-var schema851 = { "type": "object", "additionalProperties": false, "required": ["type", "query"], "properties": { "type": { "$ref": "#/$defs/ChildRelation" }, "query": { "$ref": "#/$defs/SearchQuery" }, "score_mode": { "type": "string", "enum": ["none", "avg", "sum", "max", "min"] }, "min_children": { "type": "integer", "minimum": 1, "maximum": 1000 }, "max_children": { "type": "integer", "minimum": 1, "maximum": 1000 }, "inner_hits": { "$ref": "#/$defs/SearchInnerHits" }, "boost": { "$ref": "#/$defs/Boost" } } };
-var schema852 = { "type": "string", "enum": ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-var schema856 = { "type": "string", "enum": ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-var schema857 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_score": { "$ref": "#/$defs/SortOrder" }, "planId": { "$ref": "#/$defs/SortOrder" }, "revision": { "$ref": "#/$defs/SortOrder" }, "_org": { "$ref": "#/$defs/SortOrder" }, "objectId": { "$ref": "#/$defs/SortOrder" }, "objectType": { "$ref": "#/$defs/SortOrder" }, "planType": { "$ref": "#/$defs/SortOrder" }, "creationDate": { "$ref": "#/$defs/SortOrder" }, "planName.keyword": { "$ref": "#/$defs/SortOrder" }, "issuer": { "$ref": "#/$defs/SortOrder" }, "planYear": { "$ref": "#/$defs/SortOrder" }, "validFrom": { "$ref": "#/$defs/SortOrder" }, "validTo": { "$ref": "#/$defs/SortOrder" }, "state": { "$ref": "#/$defs/SortOrder" }, "market": { "$ref": "#/$defs/SortOrder" }, "metalLevel": { "$ref": "#/$defs/SortOrder" }, "birthCost": { "$ref": "#/$defs/SortOrder" }, "diabetesCost": { "$ref": "#/$defs/SortOrder" }, "fractureCost": { "$ref": "#/$defs/SortOrder" }, "deductible": { "$ref": "#/$defs/SortOrder" }, "copay": { "$ref": "#/$defs/SortOrder" }, "familyDeductible": { "$ref": "#/$defs/SortOrder" }, "drugDeductible": { "$ref": "#/$defs/SortOrder" }, "familyDrugDeductible": { "$ref": "#/$defs/SortOrder" }, "outOfPocketLimit": { "$ref": "#/$defs/SortOrder" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/SortOrder" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/SortOrder" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/SortOrder" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/SortOrder" }, "name.keyword": { "$ref": "#/$defs/SortOrder" }, "code": { "$ref": "#/$defs/SortOrder" }, "covered": { "$ref": "#/$defs/SortOrder" }, "coinsurance": { "$ref": "#/$defs/SortOrder" }, "deductibleApplies": { "$ref": "#/$defs/SortOrder" } } };
-var schema858 = { "anyOf": [{ "title": "asc or desc", "type": "string", "enum": ["asc", "desc"] }, { "title": "an object with order", "$ref": "#/$defs/SortOrderOptions" }] };
-var schema859 = { "type": "object", "additionalProperties": false, "required": ["order"], "properties": { "order": { "type": "string", "enum": ["asc", "desc"] }, "missing": { "type": "string", "enum": ["_first", "_last"] } } };
+var schema853 = { "type": "object", "additionalProperties": false, "required": ["type", "query"], "properties": { "type": { "$ref": "#/$defs/ChildRelation" }, "query": { "$ref": "#/$defs/SearchQuery" }, "score_mode": { "type": "string", "enum": ["none", "avg", "sum", "max", "min"] }, "min_children": { "type": "integer", "minimum": 1, "maximum": 1000 }, "max_children": { "type": "integer", "minimum": 1, "maximum": 1000 }, "inner_hits": { "$ref": "#/$defs/SearchInnerHits" }, "boost": { "$ref": "#/$defs/Boost" } } };
+var schema854 = { "type": "string", "enum": ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+var schema858 = { "type": "string", "enum": ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+var schema859 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_score": { "$ref": "#/$defs/SortOrder" }, "planId": { "$ref": "#/$defs/SortOrder" }, "revision": { "$ref": "#/$defs/SortOrder" }, "_org": { "$ref": "#/$defs/SortOrder" }, "objectId": { "$ref": "#/$defs/SortOrder" }, "objectType": { "$ref": "#/$defs/SortOrder" }, "planType": { "$ref": "#/$defs/SortOrder" }, "creationDate": { "$ref": "#/$defs/SortOrder" }, "planName.keyword": { "$ref": "#/$defs/SortOrder" }, "issuer": { "$ref": "#/$defs/SortOrder" }, "planYear": { "$ref": "#/$defs/SortOrder" }, "validFrom": { "$ref": "#/$defs/SortOrder" }, "validTo": { "$ref": "#/$defs/SortOrder" }, "state": { "$ref": "#/$defs/SortOrder" }, "market": { "$ref": "#/$defs/SortOrder" }, "metalLevel": { "$ref": "#/$defs/SortOrder" }, "birthCost": { "$ref": "#/$defs/SortOrder" }, "diabetesCost": { "$ref": "#/$defs/SortOrder" }, "fractureCost": { "$ref": "#/$defs/SortOrder" }, "deductible": { "$ref": "#/$defs/SortOrder" }, "copay": { "$ref": "#/$defs/SortOrder" }, "familyDeductible": { "$ref": "#/$defs/SortOrder" }, "drugDeductible": { "$ref": "#/$defs/SortOrder" }, "familyDrugDeductible": { "$ref": "#/$defs/SortOrder" }, "outOfPocketLimit": { "$ref": "#/$defs/SortOrder" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/SortOrder" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/SortOrder" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/SortOrder" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/SortOrder" }, "name.keyword": { "$ref": "#/$defs/SortOrder" }, "code": { "$ref": "#/$defs/SortOrder" }, "covered": { "$ref": "#/$defs/SortOrder" }, "coinsurance": { "$ref": "#/$defs/SortOrder" }, "deductibleApplies": { "$ref": "#/$defs/SortOrder" } } };
+var schema860 = { "anyOf": [{ "title": "asc or desc", "type": "string", "enum": ["asc", "desc"] }, { "title": "an object with order", "$ref": "#/$defs/SortOrderOptions" }] };
+var schema861 = { "type": "object", "additionalProperties": false, "required": ["order"], "properties": { "order": { "type": "string", "enum": ["asc", "desc"] }, "missing": { "type": "string", "enum": ["_first", "_last"] } } };
 function validate568(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -19681,7 +19754,7 @@ function validate568(data, { instancePath = "", parentData, parentDataProperty, 
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "asc" || data === "desc")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema858.anyOf[0].enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema860.anyOf[0].enum }, message: "must be equal to one of the allowed values" });
   }
   var _valid0 = _errs1 === errors;
   valid0 = valid0 || _valid0;
@@ -19702,7 +19775,7 @@ function validate568(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/order", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "asc" || data0 === "desc")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/order", keyword: "enum", params: { allowedValues: schema859.properties.order.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/order", keyword: "enum", params: { allowedValues: schema861.properties.order.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.missing !== undefined && func3.call(data, "missing")) {
@@ -19711,7 +19784,7 @@ function validate568(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "_first" || data1 === "_last")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "enum", params: { allowedValues: schema859.properties.missing.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "enum", params: { allowedValues: schema861.properties.missing.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
@@ -19760,7 +19833,7 @@ function validate567(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema857.properties, key0)) {
+      if (!func3.call(schema859.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
@@ -20008,7 +20081,7 @@ function validate566(data, { instancePath = "", parentData, parentDataProperty, 
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "_score" || data0 === "planId" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema856.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema858.enum }, message: "must be equal to one of the allowed values" });
         }
         var _valid1 = _errs6 === errors;
         valid3 = valid3 || _valid1;
@@ -20065,7 +20138,7 @@ function validate566(data, { instancePath = "", parentData, parentDataProperty, 
   validate566.errors = vErrors;
   return errors === 0;
 }
-var schema860 = { "type": "object", "additionalProperties": false, "required": ["fields"], "properties": { "fields": { "$ref": "#/$defs/HighlightFields" }, "pre_tags": { "$ref": "#/$defs/HighlightTags" }, "post_tags": { "$ref": "#/$defs/HighlightTags" }, "encoder": { "type": "string", "enum": ["default", "html"] } } };
+var schema862 = { "type": "object", "additionalProperties": false, "required": ["fields"], "properties": { "fields": { "$ref": "#/$defs/HighlightFields" }, "pre_tags": { "$ref": "#/$defs/HighlightTags" }, "post_tags": { "$ref": "#/$defs/HighlightTags" }, "encoder": { "type": "string", "enum": ["default", "html"] } } };
 function validate606(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -20302,7 +20375,7 @@ function validate605(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/encoder", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data5 === "default" || data5 === "html")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/encoder", keyword: "enum", params: { allowedValues: schema860.properties.encoder.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/encoder", keyword: "enum", params: { allowedValues: schema862.properties.encoder.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
@@ -20311,7 +20384,7 @@ function validate605(data, { instancePath = "", parentData, parentDataProperty, 
   validate605.errors = vErrors;
   return errors === 0;
 }
-var schema867 = { "type": "string", "enum": ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
+var schema869 = { "type": "string", "enum": ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
 function validate611(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -20342,7 +20415,7 @@ function validate611(data, { instancePath = "", parentData, parentDataProperty, 
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema867.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema869.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -20407,7 +20480,7 @@ function validate609(data, { instancePath = "", parentData, parentDataProperty, 
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "_org" || data === "objectId" || data === "objectType" || data === "planType" || data === "creationDate" || data === "planName" || data === "issuer" || data === "planYear" || data === "validFrom" || data === "validTo" || data === "state" || data === "market" || data === "metalLevel" || data === "birthCost" || data === "diabetesCost" || data === "fractureCost" || data === "deductible" || data === "copay" || data === "familyDeductible" || data === "drugDeductible" || data === "familyDrugDeductible" || data === "outOfPocketLimit" || data === "familyOutOfPocketLimit" || data === "familyDeductiblePerPerson" || data === "familyDrugDeductiblePerPerson" || data === "familyOutOfPocketLimitPerPerson" || data === "name" || data === "code" || data === "covered" || data === "coinsurance" || data === "deductibleApplies")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema867.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema869.enum }, message: "must be equal to one of the allowed values" });
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
@@ -20440,7 +20513,7 @@ function validate609(data, { instancePath = "", parentData, parentDataProperty, 
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema867.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema869.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -20581,7 +20654,7 @@ function validate564(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema852.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema854.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
@@ -20596,7 +20669,7 @@ function validate564(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/score_mode", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data2 === "none" || data2 === "avg" || data2 === "sum" || data2 === "max" || data2 === "min")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score_mode", keyword: "enum", params: { allowedValues: schema851.properties.score_mode.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score_mode", keyword: "enum", params: { allowedValues: schema853.properties.score_mode.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.min_children !== undefined && func3.call(data, "min_children")) {
@@ -20652,7 +20725,7 @@ function validate564(data, { instancePath = "", parentData, parentDataProperty, 
   validate564.errors = vErrors;
   return errors === 0;
 }
-var schema874 = { "type": "string", "enum": ["plan", "linkedPlanService", "linkedPlanServices"] };
+var schema876 = { "type": "string", "enum": ["plan", "linkedPlanService", "linkedPlanServices"] };
 function validate618(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -20674,7 +20747,7 @@ function validate618(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/parent_type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "plan" || data0 === "linkedPlanService" || data0 === "linkedPlanServices")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/parent_type", keyword: "enum", params: { allowedValues: schema874.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/parent_type", keyword: "enum", params: { allowedValues: schema876.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
@@ -20734,7 +20807,7 @@ function validate621(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema852.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema854.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.id !== undefined && func3.call(data, "id")) {
@@ -20811,7 +20884,7 @@ function validate379(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema762.properties, key0)) {
+      if (!func3.call(schema764.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["match", "match_phrase", "multi_match", "term", "terms", "range", "exists", "prefix", "ids", "bool", "has_child", "has_parent", "parent_id", "match_all"] }, message: "must NOT have additional properties" });
       }
     }
@@ -20905,9 +20978,9 @@ function validate379(data, { instancePath = "", parentData, parentDataProperty, 
   validate379.errors = vErrors;
   return errors === 0;
 }
-var schema884 = { "type": "object", "additionalProperties": false, "properties": { "terms": { "$ref": "#/$defs/TermsAggregation" }, "stats": { "$ref": "#/$defs/StatsAggregation" }, "percentiles": { "$ref": "#/$defs/PercentilesAggregation" }, "range": { "$ref": "#/$defs/RangeAggregation" }, "histogram": { "$ref": "#/$defs/HistogramAggregation" }, "date_histogram": { "$ref": "#/$defs/DateHistogramAggregation" }, "filter": { "$ref": "#/$defs/SearchQuery" }, "children": { "$ref": "#/$defs/JoinAggregation" }, "parent": { "$ref": "#/$defs/JoinAggregation" }, "aggs": { "$ref": "#/$defs/SearchAggregations" } } };
-var schema885 = { "type": "object", "additionalProperties": false, "required": ["field"], "properties": { "field": { "$ref": "#/$defs/GroupField" }, "size": { "type": "integer", "minimum": 1, "maximum": 100 }, "missing": { "anyOf": [{ "title": "a text", "$ref": "#/$defs/SearchText" }, { "title": "a number", "type": "number" }, { "title": "a boolean", "type": "boolean" }] }, "order": { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_count": { "type": "string", "enum": ["desc"] }, "_key": { "type": "string", "enum": ["asc", "desc"] } } } } };
-var schema886 = { "type": "string", "enum": ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+var schema886 = { "type": "object", "additionalProperties": false, "properties": { "terms": { "$ref": "#/$defs/TermsAggregation" }, "stats": { "$ref": "#/$defs/StatsAggregation" }, "percentiles": { "$ref": "#/$defs/PercentilesAggregation" }, "range": { "$ref": "#/$defs/RangeAggregation" }, "histogram": { "$ref": "#/$defs/HistogramAggregation" }, "date_histogram": { "$ref": "#/$defs/DateHistogramAggregation" }, "filter": { "$ref": "#/$defs/SearchQuery" }, "children": { "$ref": "#/$defs/JoinAggregation" }, "parent": { "$ref": "#/$defs/JoinAggregation" }, "aggs": { "$ref": "#/$defs/SearchAggregations" } } };
+var schema887 = { "type": "object", "additionalProperties": false, "required": ["field"], "properties": { "field": { "$ref": "#/$defs/GroupField" }, "size": { "type": "integer", "minimum": 1, "maximum": 100 }, "missing": { "anyOf": [{ "title": "a text", "$ref": "#/$defs/SearchText" }, { "title": "a number", "type": "number" }, { "title": "a boolean", "type": "boolean" }] }, "order": { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_count": { "type": "string", "enum": ["desc"] }, "_key": { "type": "string", "enum": ["asc", "desc"] } } } } };
+var schema888 = { "type": "string", "enum": ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
 function validate629(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -20926,7 +20999,7 @@ function validate629(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planId" || data0 === "relation" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema886.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema888.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.size !== undefined && func3.call(data, "size")) {
@@ -21026,7 +21099,7 @@ function validate629(data, { instancePath = "", parentData, parentDataProperty, 
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_count", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data4 === "desc")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_count", keyword: "enum", params: { allowedValues: schema885.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_count", keyword: "enum", params: { allowedValues: schema887.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data3._key !== undefined && func3.call(data3, "_key")) {
@@ -21035,7 +21108,7 @@ function validate629(data, { instancePath = "", parentData, parentDataProperty, 
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_key", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data5 === "asc" || data5 === "desc")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_key", keyword: "enum", params: { allowedValues: schema885.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_key", keyword: "enum", params: { allowedValues: schema887.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" });
           }
         }
       } else {
@@ -21048,7 +21121,7 @@ function validate629(data, { instancePath = "", parentData, parentDataProperty, 
   validate629.errors = vErrors;
   return errors === 0;
 }
-var schema889 = { "type": "string", "enum": ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
+var schema891 = { "type": "string", "enum": ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
 function validate631(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -21067,7 +21140,7 @@ function validate631(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema889.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema891.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
@@ -21094,7 +21167,7 @@ function validate633(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema889.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema891.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.percents !== undefined && func3.call(data, "percents")) {
@@ -21178,7 +21251,7 @@ function validate635(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema889.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema891.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.ranges !== undefined && func3.call(data, "ranges")) {
@@ -21295,7 +21368,7 @@ function validate637(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema889.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema891.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.interval !== undefined && func3.call(data, "interval")) {
@@ -21358,8 +21431,8 @@ function validate637(data, { instancePath = "", parentData, parentDataProperty, 
   validate637.errors = vErrors;
   return errors === 0;
 }
-var schema897 = { "type": "object", "additionalProperties": false, "required": ["field", "calendar_interval", "hard_bounds"], "properties": { "field": { "$ref": "#/$defs/DateField" }, "calendar_interval": { "type": "string", "enum": ["day", "week", "month", "quarter", "year"] }, "min_doc_count": { "type": "integer", "minimum": 0, "maximum": 1e6 }, "hard_bounds": { "type": "object", "additionalProperties": false, "required": ["min", "max"], "properties": { "min": { "$ref": "#/$defs/CalendarDate" }, "max": { "$ref": "#/$defs/CalendarDate" } } } } };
-var schema898 = { "type": "string", "enum": ["creationDate", "validFrom", "validTo"] };
+var schema899 = { "type": "object", "additionalProperties": false, "required": ["field", "calendar_interval", "hard_bounds"], "properties": { "field": { "$ref": "#/$defs/DateField" }, "calendar_interval": { "type": "string", "enum": ["day", "week", "month", "quarter", "year"] }, "min_doc_count": { "type": "integer", "minimum": 0, "maximum": 1e6 }, "hard_bounds": { "type": "object", "additionalProperties": false, "required": ["min", "max"], "properties": { "min": { "$ref": "#/$defs/CalendarDate" }, "max": { "$ref": "#/$defs/CalendarDate" } } } } };
+var schema900 = { "type": "string", "enum": ["creationDate", "validFrom", "validTo"] };
 function validate639(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -21384,7 +21457,7 @@ function validate639(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "creationDate" || data0 === "validFrom" || data0 === "validTo")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema898.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema900.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.calendar_interval !== undefined && func3.call(data, "calendar_interval")) {
@@ -21393,7 +21466,7 @@ function validate639(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/calendar_interval", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "day" || data1 === "week" || data1 === "month" || data1 === "quarter" || data1 === "year")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/calendar_interval", keyword: "enum", params: { allowedValues: schema897.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/calendar_interval", keyword: "enum", params: { allowedValues: schema899.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.min_doc_count !== undefined && func3.call(data, "min_doc_count")) {
@@ -21580,7 +21653,7 @@ function validate642(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema852.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema854.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
@@ -21595,7 +21668,7 @@ function validate628(data, { instancePath = "", parentData, parentDataProperty, 
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema884.properties, key0)) {
+      if (!func3.call(schema886.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["terms", "stats", "percentiles", "range", "histogram", "date_histogram", "filter", "children", "parent", "aggs"] }, message: "must NOT have additional properties" });
       }
     }
@@ -21709,7 +21782,7 @@ function validate1277(data, { instancePath = "", parentData, parentDataProperty,
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema761.properties, key0)) {
+      if (!func3.call(schema763.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "size", "sort", "aggs", "highlight", "_source", "track_total_hits", "paged", "cursor"] }, message: "must NOT have additional properties" });
       }
     }
@@ -21846,8 +21919,8 @@ function validate1276(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkSearchResult = validate1284;
-var schema1140 = { "type": "object", "additionalProperties": false, "required": ["value", "relation"], "properties": { "value": { "type": "integer", "minimum": 0 }, "relation": { "type": "string", "enum": ["eq", "gte"] } } };
-var schema1141 = { "type": "object", "additionalProperties": false, "required": ["objectId", "relation", "planId", "revision", "etag", "score"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "relation": { "$ref": "#/$defs/Relation" }, "planId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "parentId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "score": { "type": ["number", "null"] }, "sort": { "type": "array", "items": { "type": ["string", "number", "boolean", "null"] } }, "source": { "type": "object", "additionalProperties": true }, "highlight": { "type": "object", "additionalProperties": { "type": "array", "items": { "type": "string" } } }, "innerHits": { "type": "object", "additionalProperties": { "$ref": "#/$defs/SearchInnerResult" } } } };
+var schema1142 = { "type": "object", "additionalProperties": false, "required": ["value", "relation"], "properties": { "value": { "type": "integer", "minimum": 0 }, "relation": { "type": "string", "enum": ["eq", "gte"] } } };
+var schema1143 = { "type": "object", "additionalProperties": false, "required": ["objectId", "relation", "planId", "revision", "etag", "score"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "relation": { "$ref": "#/$defs/Relation" }, "planId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "parentId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "score": { "type": ["number", "null"] }, "sort": { "type": "array", "items": { "type": ["string", "number", "boolean", "null"] } }, "source": { "type": "object", "additionalProperties": true }, "highlight": { "type": "object", "additionalProperties": { "type": "array", "items": { "type": "string" } } }, "innerHits": { "type": "object", "additionalProperties": { "$ref": "#/$defs/SearchInnerResult" } } } };
 var wrapper5 = { validate: validate1059 };
 function validate1060(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -21895,7 +21968,7 @@ function validate1060(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data2 === "eq" || data2 === "gte")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1140.properties.relation.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1142.properties.relation.enum }, message: "must be equal to one of the allowed values" });
           }
         }
       } else {
@@ -21975,7 +22048,7 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "score" }, message: "must have required property '" + "score" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1141.properties, key0)) {
+      if (!func3.call(schema1143.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "relation", "planId", "_org", "parentId", "revision", "etag", "score", "sort", "source", "highlight", "innerHits"] }, message: "must NOT have additional properties" });
       }
     }
@@ -22001,7 +22074,7 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/relation", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "plan" || data1 === "planCostShare" || data1 === "linkedPlanService" || data1 === "linkedService" || data1 === "planserviceCostShare" || data1 === "benefit" || data1 === "planCostShares" || data1 === "linkedPlanServices" || data1 === "planserviceCostShares" || data1 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/relation", keyword: "enum", params: { allowedValues: schema798.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/relation", keyword: "enum", params: { allowedValues: schema800.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
@@ -22079,7 +22152,7 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
     if (data.score !== undefined && func3.call(data, "score")) {
       let data7 = data.score;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score", keyword: "type", params: { type: schema1141.properties.score.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score", keyword: "type", params: { type: schema1143.properties.score.type }, message: "must be number,null" });
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
@@ -22089,7 +22162,7 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
         for (let i0 = 0;i0 < len0; i0++) {
           let data9 = data8[i0];
           if (typeof data9 !== "string" && !(typeof data9 == "number" && isFinite(data9)) && typeof data9 !== "boolean" && data9 !== null) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/sort/" + i0, keyword: "type", params: { type: schema1141.properties.sort.items.type }, message: "must be string,number,boolean,null" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/sort/" + i0, keyword: "type", params: { type: schema1143.properties.sort.items.type }, message: "must be string,number,boolean,null" });
           }
         }
       } else {
@@ -22141,8 +22214,8 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
   validate1059.errors = vErrors;
   return errors === 0;
 }
-var schema1152 = { "type": "object", "additionalProperties": false, "properties": { "buckets": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/SearchBucket" } } }, "otherDocCount": { "type": "integer", "minimum": 0 }, "docCount": { "type": "integer", "minimum": 0 }, "count": { "type": "integer", "minimum": 0 }, "min": { "type": ["number", "null"] }, "max": { "type": ["number", "null"] }, "avg": { "type": ["number", "null"] }, "sum": { "type": "number" }, "percentiles": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["percent", "value"], "properties": { "percent": { "type": "number", "minimum": 0, "maximum": 100 }, "value": { "type": ["number", "null"] } } } } }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
-var schema1153 = { "type": "object", "additionalProperties": false, "required": ["key", "docCount"], "properties": { "key": { "type": ["string", "number", "boolean"] }, "from": { "type": "number" }, "to": { "type": "number" }, "docCount": { "type": "integer", "minimum": 0 }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
+var schema1154 = { "type": "object", "additionalProperties": false, "properties": { "buckets": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/SearchBucket" } } }, "otherDocCount": { "type": "integer", "minimum": 0 }, "docCount": { "type": "integer", "minimum": 0 }, "count": { "type": "integer", "minimum": 0 }, "min": { "type": ["number", "null"] }, "max": { "type": ["number", "null"] }, "avg": { "type": ["number", "null"] }, "sum": { "type": "number" }, "percentiles": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["percent", "value"], "properties": { "percent": { "type": "number", "minimum": 0, "maximum": 100 }, "value": { "type": ["number", "null"] } } } } }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
+var schema1155 = { "type": "object", "additionalProperties": false, "required": ["key", "docCount"], "properties": { "key": { "type": ["string", "number", "boolean"] }, "from": { "type": "number" }, "to": { "type": "number" }, "docCount": { "type": "integer", "minimum": 0 }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
 var wrapper6 = { validate: validate1063 };
 function validate1065(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -22162,7 +22235,7 @@ function validate1065(data, { instancePath = "", parentData, parentDataProperty,
     if (data.key !== undefined && func3.call(data, "key")) {
       let data0 = data.key;
       if (typeof data0 !== "string" && !(typeof data0 == "number" && isFinite(data0)) && typeof data0 !== "boolean") {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/key", keyword: "type", params: { type: schema1153.properties.key.type }, message: "must be string,number,boolean" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/key", keyword: "type", params: { type: schema1155.properties.key.type }, message: "must be string,number,boolean" });
       }
     }
     if (data.from !== undefined && func3.call(data, "from")) {
@@ -22205,7 +22278,7 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1152.properties, key0)) {
+      if (!func3.call(schema1154.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["buckets", "otherDocCount", "docCount", "count", "min", "max", "avg", "sum", "percentiles", "aggregations"] }, message: "must NOT have additional properties" });
       }
     }
@@ -22289,19 +22362,19 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
     if (data.min !== undefined && func3.call(data, "min")) {
       let data5 = data.min;
       if (!(typeof data5 == "number" && isFinite(data5)) && data5 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/min", keyword: "type", params: { type: schema1152.properties.min.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/min", keyword: "type", params: { type: schema1154.properties.min.type }, message: "must be number,null" });
       }
     }
     if (data.max !== undefined && func3.call(data, "max")) {
       let data6 = data.max;
       if (!(typeof data6 == "number" && isFinite(data6)) && data6 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/max", keyword: "type", params: { type: schema1152.properties.max.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/max", keyword: "type", params: { type: schema1154.properties.max.type }, message: "must be number,null" });
       }
     }
     if (data.avg !== undefined && func3.call(data, "avg")) {
       let data7 = data.avg;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/avg", keyword: "type", params: { type: schema1152.properties.avg.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/avg", keyword: "type", params: { type: schema1154.properties.avg.type }, message: "must be number,null" });
       }
     }
     if (data.sum !== undefined && func3.call(data, "sum")) {
@@ -22363,7 +22436,7 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
               if (data10.value !== undefined && func3.call(data10, "value")) {
                 let data12 = data10.value;
                 if (!(typeof data12 == "number" && isFinite(data12)) && data12 !== null) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles/" + i1 + "/value", keyword: "type", params: { type: schema1152.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles/" + i1 + "/value", keyword: "type", params: { type: schema1154.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" });
                 }
               }
             } else {
@@ -22491,7 +22564,7 @@ function validate1285(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data6 === "eq" || data6 === "gte")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1140.properties.relation.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1142.properties.relation.enum }, message: "must be equal to one of the allowed values" });
           }
         }
       } else {
@@ -22587,7 +22660,7 @@ function validate1289(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkSuggestQueryInclude = validate1140;
-var schema1228 = { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["meant"] } } };
+var schema1230 = { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["meant"] } } };
 function validate1140(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -22618,7 +22691,7 @@ function validate1140(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "meant")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1228.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1230.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -22898,7 +22971,7 @@ function validate1292(data, { instancePath = "", parentData, parentDataProperty,
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "search" || data === "history")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema710.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema712.enum }, message: "must be equal to one of the allowed values" });
   }
   validate1292.errors = vErrors;
   return errors === 0;

@@ -11,6 +11,7 @@ import { noteFictional } from '../../plan/rating/fictional.ts';
 import {
   describeRenewal,
   inYear,
+  noteCarriedOver,
   noteHousehold,
   noteVariant,
   noteYear,
@@ -93,6 +94,10 @@ const renewalNotes = [
   ...[[], adults].flatMap((people) => noteYear(undefined, toYear(2026, people))),
   ...[undefined, { amount: 0, status: 'income-too-high' }, { amount: 100 }].flatMap((credit) =>
     noteYear(offer, toYear(2026, adults, credit)),
+  ),
+  ...noteCarriedOver(
+    { tribalMembers: [0], withoutProgram: [0], hasCatastrophicExemption: true },
+    toYear(2027),
   ),
   ...noteVariant({ kind: { variant: '06', metal: 'silver' } }, toYear(2026, adults)),
   ...[{}, { income: 30_000, jobOffer: {} }].flatMap((request) =>

@@ -6,6 +6,7 @@ import { toDollars } from '../../../plan/care/cost-sharing.ts';
 import type { Change } from '../../../plan/renewal/conclusion.ts';
 import type { Note } from '../../../plan/types.ts';
 import { say, t, toList } from '../../messages/language.ts';
+import { describeLoss } from '../../ui/advice.ts';
 import { noteShortYear } from '../../ui/period.ts';
 import {
   type Case,
@@ -20,6 +21,8 @@ import {
 
 function describeChange(change: Change, { quote: { renewal, subsidy, planYear } }: Case): Sentence {
   switch (change) {
+    case 'costly-drug':
+      return t('Your plan does not cover a costly drug of yours.');
     case 'other-insurer':
       return t('Your plan moves to another insurer.');
     case 'drug-dropped':
@@ -35,6 +38,7 @@ function describeChange(change: Change, { quote: { renewal, subsidy, planYear } 
     case 'unused-reductions':
       return t('You may qualify for extra savings, but only in a Silver plan.');
     // The renewal has a note for each of these.
+    case 'needs-exemption':
     case 'different-people':
     case 'turns-26':
       return renewal?.notes
@@ -43,12 +47,6 @@ function describeChange(change: Change, { quote: { renewal, subsidy, planYear } 
         .join(' ');
   }
 }
-
-const lossTexts = {
-  'out-of-network':
-    'Your plan is a PPO, and the new one is not. It may pay nothing outside its network, except in emergencies.',
-  hsa: 'The new plan is not HSA-eligible. You could no longer add money to a health savings account.',
-} as const;
 
 /** These go above the plans. */
 const urgent = [
@@ -73,7 +71,9 @@ export function listCautions(clientCase: Case): string {
   if (conclusion?.isAllMedicare) return join(...warnings);
   const isExplained = notes.some(({ code }) => code === 'over-income-limit' || code === 'under-income-floor');
   const lacksCredit =
-    conclusion !== undefined && (isBeforeCredit(quote) || (conclusion.lostCredit && !isExplained));
+    conclusion !== undefined &&
+    (isBeforeCredit(quote) || conclusion.kind === 'program' || (conclusion.lostCredit && !isExplained));
+  const { option } = conclusion ?? {};
   const hasMedicare = conclusion !== undefined && conclusion.medicare.length > 0;
   return join(
     ...warnings,
@@ -85,7 +85,8 @@ export function listCautions(clientCase: Case): string {
       t('Your tax credit of {amount} a month ends.', { amount: toDollars(conclusion.lostCredit.amount) }),
     lacksCredit && subsidy && say.subsidy(subsidy),
     ...(conclusion?.changes ?? []).map((change) => describeChange(change, clientCase)),
-    ...(conclusion?.option?.losses ?? []).map((loss) => t(lossTexts[loss])),
+    ...(option?.losses.map((loss) => describeLoss(loss, option)) ?? []),
+    ...(conclusion?.assumed ?? []).map(say.renewalNote),
     ...notes.map((note) =>
       note.code === 'no-income'
         ? t('These prices are before any tax credit. Tell us your income to see if you get one.')
@@ -102,6 +103,9 @@ const leftOut = [
   'main-county',
   'no-credit',
   'catastrophic-exemption',
+  'needs-exemption',
+  'kept-tribal',
+  'kept-no-program',
   'different-people',
   'turns-26',
 ];

@@ -94,22 +94,3 @@ test('the small print has the credit and what it and today’s premium assume', 
     /tax credit of up to \$\d+ .* a year younger.* immigration status.* not an offer/,
   );
 });
-
-test('after the deadline, a saving is only what it would have been', () => {
-  expect(write([own, cheap], {}, { today: '2027-01-16' }).opening).toStartWith(
-    'Switching would save about $1,200',
-  );
-});
-
-test('no saving is named that rests on the unknown price of a specialty drug', () => {
-  const { request, quote } = askRenewal([own, cheap]);
-  const conclusion = conclude(request, quote);
-  quote.renewal.item.drugs = [{ estimate: { priceSource: 'typical-specialty' }, estimatedCost: 50_000 }];
-  const { title } = openLetter({ request, quote, conclusion, names: [], today: '2026-11-27' });
-  expect(title).toBe('Your plan does not cover a costly drug of yours.');
-});
-
-test('a saving comes with what the switch gives up', () => {
-  const { opening, cautions } = write([plan('A1', 600, { planType: 'PPO' }), cheap]);
-  expect(`${opening} ${cautions}`).toMatch(/^Switching saves you \$100 .* PPO, and the new one is not/);
-});

@@ -2,15 +2,14 @@
 
 import { toLongDay } from '../../../lib/days.ts';
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
-import { lacksSpecialtyDrug } from '../../../plan/drugs/notes.ts';
 import { splitName } from '../../../plan/plan-name.ts';
-import type { Conclusion, Option } from '../../../plan/renewal/conclusion.ts';
-import { savesInPremium } from '../../../plan/renewal/conclusion-words.ts';
+import type { Conclusion } from '../../../plan/renewal/conclusion.ts';
 import type { NewToMedicare } from '../../../plan/renewal/medicare.ts';
-import { findSwitching, type Switching } from '../../../plan/renewal/switching.ts';
-import type { Alternative, Quote, QuoteItem, QuoteRequest, Renewal } from '../../../plan/types.ts';
+import type { Option } from '../../../plan/renewal/option.ts';
+import { findQuoteSwitching, losesPlan, type Switching } from '../../../plan/renewal/switching.ts';
+import type { Quote, QuoteItem, QuoteRequest, Renewal } from '../../../plan/types.ts';
 import { say, type Text, t } from '../../messages/language.ts';
-import { describePeriod } from '../../ui/period.ts';
+import { describePremium, describeSaving, describeStaying, nameOption, ruleTexts } from '../../ui/advice.ts';
 
 /** A client with a quote. */
 export interface Case {
@@ -32,20 +31,15 @@ export const join = (...sentences: Sentence[]): string => [...new Set(sentences)
 
 export const toDate = (today: string): Date => new Date(`${today}T12:00`);
 
-export const findTiming = ({ quote: { state, planYear, renewal }, conclusion, today }: Case): Switching =>
-  findSwitching(state, planYear, toDate(today), conclusion?.mustChoose || renewal?.hasInsurerLeft === true);
+export const findTiming = ({ request, quote, today }: Case): Switching =>
+  findQuoteSwitching(request, quote, toDate(today));
 
 export const isBeforeCredit = ({ subsidy }: Quote): boolean => subsidy?.credit === undefined;
 
 export const nameItem = ({ planName, objectId }: QuoteItem): string => splitName(planName ?? objectId)[0];
 
-const ruleTexts = {
-  similar: 'Similar plan',
-  similarOfSameInsurer: 'Similar plan from your insurer',
-  similarOfAnotherInsurer: 'Similar plan from another insurer',
-  worstCaseNearLowestCost: 'Low cost, lowest worst case',
-  expectedYearlyCost: 'Lowest expected cost',
-  costOfAnotherInsurer: 'Lowest cost from another insurer',
+const pickTexts = {
+  ...ruleTexts,
   yearlyCost: 'Lowest yearly cost',
   netPremium: 'Lowest premium',
   worstCase: 'Lowest worst case',
@@ -60,64 +54,36 @@ export interface Shown {
 
 const maxPlans = 3;
 
-/** Returns the successor, the plan that the conclusion names, and one of another insurer than that. */
+/** Returns the successor, the plan that the conclusion is about, and one from another insurer. */
 export function listPlans({ quote: { renewal, picks = [] }, conclusion }: Case): Shown[] {
-  const toShown = (item: QuoteItem, rules: readonly (keyof typeof ruleTexts)[]) => ({
-    item,
-    tag: t(
-      ruleTexts[rules.includes('expectedYearlyCost') ? 'expectedYearlyCost' : (rules[0] ?? 'reducedSilver')],
-    ),
-  });
-  if (renewal === undefined) return picks.map(({ item, lowest }) => toShown(item, lowest));
-  if (conclusion?.isAllMedicare) return [];
-  const first = conclusion?.option?.item ?? renewal.alternatives[0]?.item;
-  const rank = ({ item }: Alternative) =>
-    item.objectId === first?.objectId ? 0 : item.issuer === first?.issuer ? 2 : 1;
+  if (renewal === undefined || conclusion === undefined)
+    return picks.map(({ item, lowest }) => ({
+      item,
+      tag: t(
+        pickTexts[
+          lowest.includes('expectedYearlyCost') ? 'expectedYearlyCost' : (lowest[0] ?? 'reducedSilver')
+        ],
+      ),
+    }));
+  if (conclusion.isAllMedicare) return [];
+  const [first] = conclusion.options;
+  const rank = (option: Option) => (option === first ? 0 : option.item.issuer === first?.item.issuer ? 2 : 1);
   return [
     ...(renewal.item ? [{ item: renewal.item, tag: t('If you do nothing'), isOwn: true }] : []),
-    ...renewal.alternatives
+    ...conclusion.options
       .toSorted((a, b) => rank(a) - rank(b))
-      .map(({ item, rules }) => toShown(item, rules)),
+      .map((option) => ({ item: option.item, tag: nameOption(option) })),
   ].slice(0, maxPlans);
 }
 
-function describeSaving(option: Option | undefined, clientCase: Case): string | undefined {
-  if (option?.monthlySaving === undefined) return undefined;
-  const own = clientCase.quote.renewal?.item;
-  // The estimate for a plan that lacks a specialty drug is too rough to show.
-  if (own && lacksSpecialtyDrug(own)) return t('Your plan does not cover a costly drug of yours.');
-  const { months = 12 } = clientCase.quote;
-  const period = describePeriod(months);
-  if (findTiming(clientCase).status === 'over')
-    return t('Switching would save about {amount} {period}.', {
-      period,
-      amount: toDollars(option.yearlySaving ?? months * option.monthlySaving),
-    });
-  return savesInPremium(option)
-    ? t('Switching saves you {amount} a month.', { amount: toDollars(option.monthlySaving) })
-    : t('Switching saves you about {amount} {period}.', { amount: toDollars(option.yearlySaving), period });
-}
-
-function describePremium({ before, now }: Conclusion): Sentence {
-  if (now === undefined)
-    return before !== undefined && t('You pay {amount} a month now.', { amount: toDollars(before) });
-  const values = { before: toDollars(before), now: toDollars(now) };
-  if (before === undefined || before === now) return t('Your plan renews at {now} a month.', values);
-  return now > before
-    ? t('Your plan goes up from {before} to {now} a month.', values)
-    : t('Your plan goes down from {before} to {now} a month.', values);
-}
-
-function describeOption(option: Option | undefined): Sentence {
+function describeOption({ option, saving }: Conclusion): Sentence {
   if (option?.premium === undefined) return undefined;
   const values = { plan: nameItem(option.item), amount: toDollars(option.premium) };
   return join(
     option.isSimilar
       ? t('{plan} has similar coverage for {amount} a month.', values)
       : t('{plan} costs {amount} a month.', values),
-    option.monthlySaving !== undefined &&
-      !savesInPremium(option) &&
-      t('The saving counts premiums and average care.'),
+    saving?.kind === 'total' && t('The saving counts premiums and average care.'),
   );
 }
 
@@ -159,44 +125,44 @@ function describeOpening(
   renewal: Renewal,
   clientCase: Case,
 ): { title: string; lead: string } {
-  const { kind, option, lostCredit, isAllMedicare, mustChoose, now } = conclusion;
-
-  const [premium, offer, saving] = [
-    describePremium(conclusion),
-    describeOption(option),
-    describeSaving(option, clientCase),
-  ];
-  if (isAllMedicare)
-    return { title: t('It’s time to sign up for Medicare.'), lead: describeMedicare(conclusion, clientCase) };
-  if (renewal.hasInsurerLeft || mustChoose) {
-    const issuer = renewal.previous.issuer;
-    const reason =
-      renewal.hasInsurerLeft && issuer !== undefined
-        ? t('{issuer} is leaving the Marketplace in your county.', { issuer })
-        : say.renewal(renewal);
-    return {
-      title: t('Your plan ends December 31.'),
-      lead: join(reason, offer, compareWithToday(conclusion), saving),
-    };
+  const { kind, lostCredit, isAllMedicare, before, now } = conclusion;
+  const premium =
+    describePremium(conclusion) ??
+    (before !== undefined && t('You pay {amount} a month now.', { amount: toDollars(before) }));
+  const [offer, saving] = [describeOption(conclusion), describeSaving(conclusion, findTiming(clientCase))];
+  const ends = t('Your plan ends December 31.');
+  const choice = join(losesPlan(renewal) && ends, premium, offer, saving);
+  switch (kind) {
+    case 'program':
+      return { title: t('A public program probably covers you.'), lead: choice };
+    case 'insurer-leaves':
+    case 'plan-ends': {
+      const { issuer } = renewal.previous;
+      const reason =
+        kind === 'insurer-leaves' && issuer !== undefined
+          ? t('{issuer} is leaving the Marketplace in your county.', { issuer })
+          : say.renewal(renewal);
+      return { title: ends, lead: join(reason, offer, compareWithToday(conclusion), saving) };
+    }
+    case 'medicare':
+      return isAllMedicare
+        ? { title: t('It’s time to sign up for Medicare.'), lead: describeMedicare(conclusion, clientCase) }
+        : { title: t('Plan ahead for Medicare.'), lead: choice };
+    case 'credit-lost':
+      return {
+        title: t('Your tax credit of {amount} a month ends.', { amount: toDollars(lostCredit?.amount) }),
+        lead: choice,
+      };
+    case 'unknown':
+      return { title: t('Check your renewal notice.'), lead: join(say.renewal(renewal), premium, offer) };
+    case 'switch':
+      return { title: saving ?? '', lead: join(premium, offer) };
+    case 'stay':
+      return {
+        title: t('Your plan renews at {now} a month.', { now: toDollars(now) }),
+        lead: join(before !== undefined && before !== now && premium, describeStaying(conclusion)),
+      };
   }
-  if (kind === 'medicare')
-    return { title: t('Plan ahead for Medicare.'), lead: join(premium, offer, saving) };
-  if (lostCredit !== undefined)
-    return {
-      title: t('Your tax credit of {amount} a month ends.', { amount: toDollars(lostCredit.amount) }),
-      lead: join(premium, offer, saving),
-    };
-  if (now === undefined)
-    return { title: t('Check your renewal notice.'), lead: join(say.renewal(renewal), premium, offer) };
-  if (saving !== undefined) return { title: saving, lead: join(premium, offer) };
-  return {
-    title: t('Your plan renews at {now} a month.', { now: toDollars(now) }),
-    lead: join(
-      conclusion.before !== undefined && conclusion.before !== now && premium,
-      t('No similar plan would save you much.'),
-      conclusion.hasCheaper && t('A cheaper plan below may cover less.'),
-    ),
-  };
 }
 
 export function openLetter(clientCase: Case): { title: string; lead: string } {

@@ -701,7 +701,6 @@ export interface Texts {
   "Your plan stops covering one of your drugs.": {  };
   "Your plan moves to another insurer.": {  };
   "Keeping your plan is as good as switching.": {  };
-  "No similar plan would save you much.": {  };
   "Pick a new plan by {day}.": { day: string | number };
   "Ask the Marketplace if you can still enroll.": {  };
   "Pick a new plan.": {  };
@@ -720,10 +719,7 @@ export interface Texts {
   "Your plan goes down from {before} to {now} a month.": { before: string | number; now: string | number };
   "Your plan does not cover a costly drug of yours.": {  };
   "Switching would save about {amount} {period}.": { amount: string | number; period: string | number };
-  "Switching saves about {amount} {period}.": { amount: string | number; period: string | number };
-  "A {level} plan costs {amount} and pays more of your care.": { level: string | number; amount: string | number };
   "A similar one costs {amount}.": { amount: string | number };
-  "A similar one costs {amount} and pays more of your care.": { amount: string | number };
   "Your plan ends December 31.": {  };
   "If you do nothing, {site} may pick a new one for you.": { site: string | number };
   "Tell {site} that you are losing it, so that a new plan can start January 1.": { site: string | number };
@@ -748,6 +744,16 @@ export interface Texts {
   "See lower premiums": {  };
   "What changes from {year}": { year: string | number };
   "Switching saves you {amount} a month.": { amount: string | number };
+  "Switching would save you {amount} a month.": { amount: string | number };
+  "Lower cost, no more risk": {  };
+  "A cheaper plan below may not cover one of your drugs.": {  };
+  "A cheaper plan below costs more if you need a lot of care.": {  };
+  "No other plan would save you much.": {  };
+  "No other plan is clearly better.": {  };
+  "Your plan needs a new exemption.": {  };
+  "If you switch, your deductible is {amount} instead of {held}.": { amount: string | number; held: string | number };
+  "The new plan has another network, which may not include your doctors.": {  };
+  "A {level} plan costs {amount}.": { level: string | number; amount: string | number };
   "Switching saves you about {amount} {period}.": { amount: string | number; period: string | number };
   "You pay {amount} a month now.": { amount: string | number };
   "{plan} has similar coverage for {amount} a month.": { plan: string | number; amount: string | number };
@@ -762,7 +768,6 @@ export interface Texts {
   "Plan ahead for Medicare.": {  };
   "Your tax credit of {amount} a month ends.": { amount: string | number };
   "Check your renewal notice.": {  };
-  "No similar plan saves much.": {  };
   "A public program probably covers you.": {  };
   "We have no {year} plan to show you yet.": { year: string | number };
   "You can be covered for {amount} a month.": { amount: string | number };
@@ -876,6 +881,9 @@ export interface RuleMessages {
   "renewal-note.different-people": { yearBefore: string | number; agesBefore: string | number; planYear: string | number; ages: string | number };
   "renewal-note.turns-26": { planYear: string | number };
   "renewal-note.turns-65": { planYear: string | number };
+  "renewal-note.kept-tribal": { yearBefore: string | number };
+  "renewal-note.kept-no-program": { yearBefore: string | number };
+  "renewal-note.needs-exemption": { planYear: string | number };
   "step.poverty-line": { householdSize: string | number; povertyLine: number };
   "step.poverty-percent": { percent: string | number };
   "step.applicable-percentage": { percent: string | number };

@@ -1,5 +1,6 @@
 /** A household whose plan or other coverage ends may have a deadline of its own, which every view must then give. */
 import type { Day } from '../../../plan/enrollment/periods.ts';
+import { findQuoteSwitching } from '../../../plan/renewal/switching.ts';
 import type { Quote, Renewal } from '../../../plan/types.ts';
 import { isQuoted, type Query } from '../../address/query.ts';
 import { t } from '../../messages/language.ts';
@@ -8,7 +9,6 @@ import { toDayName } from '../../ui/deadline.ts';
 import { findRenewal, readKind, toRequest } from '../finder/quotes.ts';
 import { concludeLoss } from '../finder/situation.ts';
 import { readStart } from '../finder/start-date.ts';
-import { toRenewing } from '../renewal/renewing.ts';
 
 export interface Loss extends Headline {
   readonly deadline: Day;
@@ -30,8 +30,8 @@ export function toLoss(
     };
   }
   if (renewal?.previous.planYear !== quote.planYear - 1) return undefined;
-  const switching = toRenewing(toRequest(query), { ...quote, renewal })?.switching;
-  if (switching?.status !== 'before-loss' && switching?.status !== 'after-loss') return undefined;
+  const switching = findQuoteSwitching(toRequest(query), { ...quote, renewal }, new Date());
+  if (switching.status !== 'before-loss' && switching.status !== 'after-loss') return undefined;
   const { deadline } = switching;
   const day = toDayName(deadline);
   return {

@@ -2,6 +2,7 @@
 export { MyDrugs } from '../drugs/my-drugs.tsx';
 export { concludeRenewal } from '../renewal/conclusion.ts';
 export { RenewalCard } from '../renewal/renewal.tsx';
+export { toRenewing } from '../renewal/renewing.ts';
 export { JobOfferFields } from './job-offer.tsx';
 export { MyCare } from './my-care.tsx';
 export { PlanSearch } from './plan-search.tsx';

@@ -3,12 +3,11 @@
 import { type CoverageStart, findCoverageStart } from '../../../plan/enrollment/coverage-start.ts';
 import type { Day } from '../../../plan/enrollment/periods.ts';
 import { parseObjectId } from '../../../plan/id.ts';
-import { findSwitchStart } from '../../../plan/renewal/switching.ts';
+import { findSwitchStart, losesPlan } from '../../../plan/renewal/switching.ts';
 import type { Quote, QuoteRequest } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { readShopper } from '../../address/shopper.ts';
 import { readEdition } from '../../edition.ts';
-import { toRenewing } from '../renewal/renewing.ts';
 
 export const toYear = (day: Day): number => Number(day.slice(0, 4));
 
@@ -29,11 +28,13 @@ export function findRenewalYear(currentPlan: string | null | undefined): number 
   return parts && parts.planYear + 1;
 }
 
-/** What the start depends on, and only a quote can tell. */
+/** What the next request depends on, and only a quote can tell. */
 interface Facts {
   state: string;
   /** Whether the current plan does not renew. Undefined until a quote had the renewal. */
   isPlanLost?: boolean;
+  /** Whether the current plan shows something about the household, such as tribal membership. */
+  carriesOver?: boolean;
   /** The year to quote instead of one that lacks its plans. */
   readonly years: Map<number, number>;
 }
@@ -78,8 +79,10 @@ export async function askFromStart(
     if (planYear !== quote.planYear || hasNote(quote, 'no-plans')) [quote, day] = [usual, toFirstDay(usual)];
   }
   facts.state = quote.state;
-  const renewing = toRenewing(request, quote);
-  if (renewing) facts.isPlanLost = renewing.mustChoose || renewing.quote.renewal.hasInsurerLeft === true;
+  if (quote.renewal) {
+    facts.isPlanLost = losesPlan(quote.renewal);
+    facts.carriesOver = quote.renewal.carriedOver !== undefined;
+  }
   const right = findDay(toYear(day));
   return right === day || hasNote(quote, 'no-plans')
     ? quote

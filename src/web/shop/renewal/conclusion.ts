@@ -1,17 +1,18 @@
 /** A renewal's conclusion in two sentences for the shopper. */
 
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
-import { lacksSpecialtyDrug } from '../../../plan/drugs/notes.ts';
 import { say, t } from '../../messages/language.ts';
 import { describeLevel } from '../../messages/levels.ts';
+import { describePremium, describeSaving, describeStaying } from '../../ui/advice.ts';
 import type { Headline } from '../../ui/band.tsx';
 import { toDayName } from '../../ui/deadline.ts';
-import { describePeriod } from '../../ui/period.ts';
 import type { Renewing } from './renewing.ts';
 
 export function concludeRenewal(renewing: Renewing): Headline {
-  const { planYear: year, renewal } = renewing.quote;
+  const { planYear: year, renewal, subsidy } = renewing.quote;
   switch (renewing.kind) {
+    case 'program':
+      return { title: t('A public program probably covers you.'), text: subsidy ? say.subsidy(subsidy) : '' };
     case 'insurer-leaves': {
       const { issuer } = renewal.previous;
       const gone =
@@ -38,7 +39,7 @@ export function concludeRenewal(renewing: Renewing): Headline {
       };
     case 'switch':
       return {
-        title: describeSaving(renewing),
+        title: describeSaving(renewing, renewing.switching) ?? '',
         text: `${describePremium(renewing)} ${describeOption(renewing)}`,
       };
     case 'stay':
@@ -47,18 +48,16 @@ export function concludeRenewal(renewing: Renewing): Headline {
 }
 
 function concludeStaying(renewing: Renewing): Headline {
-  const { changes, hasCheaper } = renewing;
-  const others = hasCheaper
-    ? t('A cheaper plan below may cover less.')
-    : t('No similar plan would save you much.');
-  const text = `${describePremium(renewing)} ${others}`;
+  const { changes, cheaper } = renewing;
+  const text = `${describePremium(renewing)} ${describeStaying(renewing)}`;
+  if (changes.includes('needs-exemption')) return { title: t('Your plan needs a new exemption.'), text };
+  if (changes.includes('other-insurer')) return { title: t('Your plan moves to another insurer.'), text };
   if (changes.includes('drug-dropped'))
     return { title: t('Your plan stops covering one of your drugs.'), text };
-  if (changes.includes('other-insurer')) return { title: t('Your plan moves to another insurer.'), text };
+  if (changes.includes('costly-drug'))
+    return { title: t('Your plan does not cover a costly drug of yours.'), text };
   return {
-    title: hasCheaper
-      ? t('No similar plan would save you much.')
-      : t('Keeping your plan is as good as switching.'),
+    title: cheaper ? t('No other plan is clearly better.') : t('Keeping your plan is as good as switching.'),
     text,
   };
 }
@@ -102,36 +101,14 @@ function explainLostCredit(renewing: Renewing): string {
       : reason === 'income-too-high'
         ? t('Your income is over the limit of {amount}.', { amount })
         : t('Your income is under {amount}, where the credit starts.', { amount });
-  return [why, describePremium(renewing)].filter(Boolean).join(' ');
+  return [why, describePremium(renewing) ?? say.renewal(renewing.quote.renewal)].filter(Boolean).join(' ');
 }
 
-function describePremium({ before, now, increase, quote }: Renewing): string {
-  if (now === undefined) return say.renewal(quote.renewal);
-  const values = { before: toDollars(before), now: toDollars(now) };
-  if (!increase) return t('Your plan renews at {now} a month.', values);
-  return increase > 0
-    ? t('Your plan goes up from {before} to {now} a month.', values)
-    : t('Your plan goes down from {before} to {now} a month.', values);
-}
-
-function describeSaving({ option, switching, quote }: Renewing): string {
-  // The estimate for a plan that lacks a specialty drug is too rough to show.
-  if (quote.renewal.item && lacksSpecialtyDrug(quote.renewal.item))
-    return t('Your plan does not cover a costly drug of yours.');
-  const { months = 12 } = quote;
-  const { monthlySaving = 0, yearlySaving = months * monthlySaving } = option ?? {};
-  const values = { amount: toDollars(yearlySaving), period: describePeriod(months) };
-  return switching.status === 'over'
-    ? t('Switching would save about {amount} {period}.', values)
-    : t('Switching saves about {amount} {period}.', values);
-}
-
-function describeOption({ option }: Renewing): string {
+function describeOption({ option, saving }: Renewing): string {
   if (option === undefined) return '';
   const values = { amount: toDollars(option.premium), level: describeLevel(option.item) };
-  return option.isOtherLevel
-    ? t('A {level} plan costs {amount} and pays more of your care.', values)
-    : (option.monthlySaving ?? 0) > 0
-      ? t('A similar one costs {amount}.', values)
-      : t('A similar one costs {amount} and pays more of your care.', values);
+  const price = option.isSimilar
+    ? t('A similar one costs {amount}.', values)
+    : t('A {level} plan costs {amount}.', values);
+  return saving?.kind === 'total' ? `${price} ${t('The saving counts premiums and average care.')}` : price;
 }

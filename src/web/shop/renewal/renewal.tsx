@@ -8,6 +8,7 @@ import type { Query } from '../../address/query.ts';
 import { t } from '../../messages/language.ts';
 import { describeLevel } from '../../messages/levels.ts';
 import { toHref } from '../../navigation/location.ts';
+import { nameOption } from '../../ui/advice.ts';
 import { maxCompared } from '../../ui/compared.tsx';
 import { Axis, BarKey } from '../../ui/cost-bar.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
@@ -18,15 +19,6 @@ import { describeCredit } from '../finder/picks.tsx';
 import { noFilters, toPublicId } from '../finder/quotes.ts';
 import { Reminders, Warnings } from './notes.tsx';
 import type { Renewing } from './renewing.ts';
-
-const rules = {
-  similar: 'Similar plan',
-  similarOfSameInsurer: 'Similar plan from your insurer',
-  similarOfAnotherInsurer: 'Similar plan from another insurer',
-  worstCaseNearLowestCost: 'Low cost, lowest worst case',
-  expectedYearlyCost: 'Lowest expected cost',
-  costOfAnotherInsurer: 'Lowest cost from another insurer',
-} as const;
 
 interface Props {
   readonly query: Query;
@@ -84,20 +76,14 @@ export function RenewalCard({ query, of: renewing, scale }: Props & { readonly s
   );
 }
 
-function toTag(item: QuoteItem, { quote: { renewal }, option, kind }: Renewing): string {
-  const alternative = renewal.alternatives.find((each) => each.item === item);
-  if (alternative === undefined) return t('If you do nothing');
-  const [first = 'similar', last = first] = [alternative.rules[0], alternative.rules.at(-1)];
-  // That a plan is similar, and from whom, says more here than that it is the cheapest.
-  const rule = t(rules[first === 'similar' && !last.startsWith('similar') ? first : last]);
-  if (item !== option?.item) return rule;
-  const { increase, monthlySaving } = option;
-  if (renewal.item !== undefined) {
-    const switching = t('If you switch: {rule}', { rule: rule.toLowerCase() });
-    // Otherwise the band has the saving.
-    return kind === 'switch' ? switching : addDifference(switching, -(monthlySaving ?? 0));
-  }
-  return addDifference(rule, increase);
+function toTag(item: QuoteItem, { quote: { renewal }, options, option: advised }: Renewing): string {
+  const option = options.find((each) => each.item === item);
+  if (option === undefined) return t('If you do nothing');
+  const rule = nameOption(option);
+  if (option !== advised) return rule;
+  return renewal.item === undefined
+    ? addDifference(rule, option.increase)
+    : t('If you switch: {rule}', { rule: rule.toLowerCase() });
 }
 
 function addDifference(rule: string, increase: number | undefined): string {
@@ -108,7 +94,7 @@ function addDifference(rule: string, increase: number | undefined): string {
     : t('{rule}, {amount} more a month', values);
 }
 
-/** Stands in for a successor that there is not. */
+/** Takes the successor's place if there is none. */
 function CurrentPlan({ of: { quote, before } }: { readonly of: Renewing }) {
   const { previous } = quote.renewal;
   // Some insurers advertise after a colon.

@@ -1,6 +1,5 @@
 import { type Conclusion, conclude, type RenewalQuote } from '../../../plan/renewal/conclusion.ts';
-import { findSwitching, type Switching } from '../../../plan/renewal/switching.ts';
-import { isSubsidized } from '../../../plan/subsidy/applicants.ts';
+import { findQuoteSwitching, type Switching } from '../../../plan/renewal/switching.ts';
 import type { Quote, QuoteItem, QuoteRequest } from '../../../plan/types.ts';
 
 /** All that the band and the card say about a renewal. */
@@ -16,19 +15,16 @@ export function toRenewing(
   renewalQuote: Quote,
   now = new Date(),
 ): Renewing | undefined {
-  const { renewal, state, planYear } = renewalQuote;
+  const { renewal } = renewalQuote;
   if (renewal === undefined) return undefined;
   const quote = { ...renewalQuote, renewal };
   const conclusion = conclude(request, quote);
-  const { option, mustChoose, isAllMedicare } = conclusion;
-  const others = isAllMedicare ? [] : renewal.alternatives.map(({ item }) => item);
+  const { option, options } = conclusion;
+  const others = options.map(({ item }) => item);
   return {
     ...conclusion,
     quote,
-    // Dental and small-group plans have other deadlines, or none.
-    switching: isSubsidized(request)
-      ? findSwitching(state, planYear, now, mustChoose || renewal.hasInsurerLeft === true)
-      : { status: 'unknown' },
+    switching: findQuoteSwitching(request, quote, now),
     items: [...new Set([option?.item, renewal.item, ...others])].filter((item) => item !== undefined),
   };
 }

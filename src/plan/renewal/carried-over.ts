@@ -1,0 +1,18 @@
+import type { QuoteRequest, Renewal } from '../types.ts';
+
+export type CarriedOver = Renewal['carriedOver'];
+
+/** Returns the request with the facts that the current plan shows about the household. */
+export function carryOver(request: QuoteRequest, facts: CarriedOver): QuoteRequest {
+  if (facts === undefined) return request;
+  const { tribalMembers, withoutProgram, hasCatastrophicExemption } = facts;
+  return {
+    ...request,
+    ...(hasCatastrophicExemption && { hasCatastrophicExemption }),
+    people: request.people.map((person, at) => ({
+      ...person,
+      ...(tribalMembers?.includes(at) && { isTribalMember: true }),
+      ...(withoutProgram?.includes(at) && { program: 'none' }),
+    })),
+  };
+}

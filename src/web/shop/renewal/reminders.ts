@@ -1,0 +1,70 @@
+/** What a renewing shopper should know after looking at the plans. */
+import { toDollars } from '../../../plan/care/cost-sharing.ts';
+import type { Change } from '../../../plan/renewal/conclusion.ts';
+import { say, t } from '../../messages/language.ts';
+import { describeLevel } from '../../messages/levels.ts';
+import { describeLoss, describeSaving } from '../../ui/advice.ts';
+import { toDayName } from '../../ui/deadline.ts';
+import { listDrugChanges } from '../drugs/words.ts';
+import type { Renewing } from './renewing.ts';
+
+export function listReminders(renewing: Renewing): string[] {
+  const { quote, kind, switching, changes, option, options, assumed } = renewing;
+  const { renewal } = quote;
+  const otherDrugs = renewal.drugs?.filter(({ change }) => change !== 'loses-coverage');
+  return [
+    // A switch has its saving in the headline.
+    kind !== 'switch' && describeSaving(renewing, switching),
+    // The note on doctors covers the network.
+    ...(option?.losses.map((loss) => loss !== 'network' && describeLoss(loss, option)) ?? []),
+    options.length > 0 && describeTiming(renewing),
+    ...changes.map((change) => describeChange(change, renewing)),
+    ...assumed.map(say.renewalNote),
+    ...listDrugChanges({ ...renewal, drugs: otherDrugs }),
+  ].flatMap((text) => text || []);
+}
+
+function describeTiming({ switching, mustChoose, quote }: Renewing): string | undefined {
+  if (mustChoose || quote.renewal.hasInsurerLeft) return undefined;
+  if (switching.status === 'over')
+    return t('Open enrollment is over. Switching now takes a life event, such as a move or a birth.');
+  if (switching.status !== 'late') return undefined;
+  return t(
+    'You can still switch by {day}, for coverage after January. Keep paying for your plan until the new one starts.',
+    { day: toDayName(switching.deadline) },
+  );
+}
+
+function describeChange(change: Change, { quote }: Renewing): string | undefined {
+  const { renewal, subsidy, planYear: year } = quote;
+  switch (change) {
+    case 'other-insurer':
+      return say.renewal(renewal);
+    // The headline, the warnings or the plan's card say these.
+    case 'drug-dropped':
+    case 'costly-drug':
+      return undefined;
+    case 'needs-exemption':
+    case 'different-people':
+    case 'turns-26':
+      return renewal.notes.filter(({ code }) => code === change).map(say.renewalNote)[0];
+    case 'weaker-reductions':
+      return t('You’ll pay more for care in {year}. At this income, your extra savings shrink or end.', {
+        year,
+      });
+    case 'credit-gained':
+      return t(
+        'You may now qualify for a tax credit. These prices include up to {amount} a month, but you must apply for it.',
+        {
+          amount: toDollars(subsidy?.credit),
+        },
+      );
+    case 'unused-reductions':
+      return t(
+        'You may qualify for extra savings with a {level} plan. It has a much lower deductible and copays than other silver plans.',
+        {
+          level: describeLevel({ metalLevel: 'Silver', variant: subsidy?.silverVariant }),
+        },
+      );
+  }
+}

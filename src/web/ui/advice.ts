@@ -1,0 +1,76 @@
+/** The sentences of a renewal's conclusion that the finder and a broker's proposal share. They decide nothing. */
+
+import { toDollars } from '../../plan/care/cost-sharing.ts';
+import type { Conclusion } from '../../plan/renewal/conclusion.ts';
+import type { Loss, Option } from '../../plan/renewal/option.ts';
+import type { Switching } from '../../plan/renewal/switching.ts';
+import { type Text, t } from '../messages/language.ts';
+import { describePeriod } from './period.ts';
+
+export const ruleTexts = {
+  similar: 'Similar plan',
+  similarOfSameInsurer: 'Similar plan from your insurer',
+  similarOfAnotherInsurer: 'Similar plan from another insurer',
+  worstCaseNearLowestCost: 'Low cost, lowest worst case',
+  expectedYearlyCost: 'Lowest expected cost',
+  costOfAnotherInsurer: 'Lowest cost from another insurer',
+} as const satisfies Record<string, Text>;
+
+/** That a plan is similar, and from whom, says more than that it is the cheapest. */
+export function nameOption({ rules }: Option): string {
+  const rule = rules.findLast((each) => each.startsWith('similar')) ?? rules.at(-1);
+  return rule === undefined ? t('Lower cost, no more risk') : t(ruleTexts[rule]);
+}
+
+export function describeSaving({ saving, option }: Conclusion, { status }: Switching): string | undefined {
+  if (saving === undefined) return undefined;
+  if (saving.kind === 'drug') return t('Your plan does not cover a costly drug of yours.');
+  const amount = toDollars(saving.amount);
+  if (saving.kind === 'premium')
+    return status === 'over'
+      ? t('Switching would save you {amount} a month.', { amount })
+      : t('Switching saves you {amount} a month.', { amount });
+  const values = { amount, period: describePeriod(option?.item.months ?? 12) };
+  return status === 'over'
+    ? t('Switching would save about {amount} {period}.', values)
+    : t('Switching saves you about {amount} {period}.', values);
+}
+
+export function describePremium({ before, now }: Conclusion): string | undefined {
+  if (now === undefined) return undefined;
+  const values = { before: toDollars(before), now: toDollars(now) };
+  if (before === undefined || before === now) return t('Your plan renews at {now} a month.', values);
+  return now > before
+    ? t('Your plan goes up from {before} to {now} a month.', values)
+    : t('Your plan goes down from {before} to {now} a month.', values);
+}
+
+const drawbacks = {
+  drugs: 'A cheaper plan below may not cover one of your drugs.',
+  risk: 'A cheaper plan below costs more if you need a lot of care.',
+  unknown: 'A cheaper plan below may cover less.',
+} as const satisfies Record<string, Text>;
+
+/** Says why no switch is advised. */
+export const describeStaying = ({ cheaper }: Conclusion): string =>
+  t(cheaper === undefined ? 'No other plan would save you much.' : drawbacks[cheaper.drawback]);
+
+export function describeLoss(loss: Loss, { item, heldDeductible }: Option): string {
+  switch (loss) {
+    case 'deductible':
+      return t('If you switch, your deductible is {amount} instead of {held}.', {
+        amount: toDollars(item.deductible),
+        held: toDollars(heldDeductible),
+      });
+    case 'network':
+      return t('The new plan has another network, which may not include your doctors.');
+    case 'out-of-network':
+      return t(
+        'Your plan is a PPO, and the new one is not. It may pay nothing outside its network, except in emergencies.',
+      );
+    case 'hsa':
+      return t(
+        'The new plan is not HSA-eligible. You could no longer add money to a health savings account.',
+      );
+  }
+}
