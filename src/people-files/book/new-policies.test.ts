@@ -75,6 +75,16 @@ test('a stranger who was born on the same day as a spouse does not enroll the ho
   expect(clients.map(({ newPolicy }) => newPolicy?.planId)).toEqual([undefined, b]);
 });
 
+test('of two namesakes in one place, the one with the same phone has enrolled', async () => {
+  const { clients } = await read(
+    'Client,DOB,ZIP,Income,Plan,Plan Year,Phone',
+    `${al},${a},2026,713-555-0101`,
+    `Al Ash,6/1/1986,77004,30000,${a},2026,713-555-0199`,
+    `Al Ash,6/1/1986,77004,30000,${b},2027,713-555-0199`,
+  );
+  expect(clients.map(({ newPolicy }) => newPolicy?.planId)).toEqual([undefined, b]);
+});
+
 test('with a row for each person, whoever is not on the new policy is counted', async () => {
   const toRows = (plan, year) => [`7,${al},${plan},${year},Self`, `7,Cy Ash,6/1/2017,,,,,Child`];
   const { clients } = await read(

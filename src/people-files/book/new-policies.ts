@@ -30,7 +30,9 @@ export function addNewPolicies(
   const pairs = found.flatMap((each) => {
     const { policy } = each;
     const candidates = new Set(listKeys(policy).flatMap((key) => [...(index.get(key) ?? [])]));
-    const owners = [...candidates].filter((other) => haveSameHolder(policy, other));
+    const alike = [...candidates].filter((other) => haveSameHolder(policy, other));
+    // A client may have a new phone number, but the number tells namesakes apart.
+    const owners = alike.length > 1 ? alike.filter((other) => !haveOtherPhones(policy, other)) : alike;
     if (owners.length > 0) return owners.map((owner) => ({ ...each, owner }));
     remember(policy);
     added.push(policy);
@@ -141,6 +143,10 @@ function haveSameHolder(one: Policy, other: Policy): boolean {
   const positions = [findHolder(own, others), findHolder(others, own)];
   if (positions.includes(0)) return true;
   // A spouse's columns often have no name, so a stranger with the same date of birth could pass for them.
-  const phones = [one, other].map(({ rows: [row] }) => listPhones(row)[0]);
-  return positions.some((at) => at > 0) && (phones.includes(undefined) || phones[0] === phones[1]);
+  return positions.some((at) => at > 0) && !haveOtherPhones(one, other);
+}
+
+function haveOtherPhones(...policies: readonly [Policy, Policy]): boolean {
+  const [own = [], others = []] = policies.map(({ rows: [row] }) => listPhones(row));
+  return own.length > 0 && others.length > 0 && !own.some((phone) => others.includes(phone));
 }
