@@ -7,11 +7,11 @@ import type { Plan } from '../plan/types.ts';
 import { type Decision, toLabel } from './decision.ts';
 import type { Finding } from './layout.ts';
 
-/** In percentage points. The model is closer than this to each of 126 real designs. */
+/** In percentage points. The model is within this distance for all 126 real designs that it was tested on. */
 const maxDistance = 5;
 /**
- * Leaves room for a few rare services without a price. With more, a distance would measure the prices that the model
- * assumes, not how the files were read.
+ * Skips plans that lack prices for more than a few rare services. Their distance would reflect the model's assumed prices,
+ * not how the files were read.
  */
 const minPricedShare = 0.95;
 
@@ -28,7 +28,7 @@ export class ActuarialValues {
     if (plan?.planYear === undefined || text === undefined) return;
     const { premiums, ...unrated }: Plan = plan;
     const card = toPlanCard(unrated);
-    // Every model finds that a plan without cost sharing pays 100%.
+    // Skips plans without cost sharing, whose actuarial value is trivially 100%.
     if (card.kind.variant === '02' || findPricedShare(card, plan.planYear) < minPricedShare) return;
     const modeled = findActuarialValue(card, plan.planYear);
     if (modeled === undefined) return;

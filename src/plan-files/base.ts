@@ -1,4 +1,4 @@
-/** Finds the plan that files start from, so that an import changes only what they change. */
+/** Finds the version of a plan that the files are based on, so that an import applies only the files' own changes. */
 import type { Plan } from '../plan/types.ts';
 import type { Note, Rules } from './decision.ts';
 import { readImportedPlan } from './imported-plan.ts';
@@ -7,7 +7,7 @@ import type { StatedPlan } from './stated-plan.ts';
 
 export interface Base {
   readonly plan: Plan;
-  /** Why a value that has changed since then stays. */
+  /** The note for a value that is kept because it was edited after this version. */
   readonly since: Note;
 }
 
@@ -28,7 +28,7 @@ const toChangedBy = (editor = 'someone else'): Note => ({
   remedy: 'overwrite',
 });
 
-/** Returns the plan as earlier CMS files have left it. */
+/** Returns the plan as the last import of CMS files left it. */
 async function findImportedBase(
   newest: NewestPlan,
   revisions: Revisions,
@@ -43,8 +43,8 @@ async function findImportedBase(
 }
 
 /**
- * Returns the plan of which a table is an edited copy. People edit and import the same file again and again, so if
- * nobody else has changed the plan since the export, the file counts as a copy of the newest revision.
+ * Returns the revision that a table was exported from. People edit and import the same file repeatedly, so if nobody else
+ * has changed the plan since the export, this is the newest revision.
  */
 async function findExportedBase(
   { objectId, revision }: StatedPlan,

@@ -1,4 +1,4 @@
-/** CMS files with a whole market are the truth about it: what they no longer have has ended. */
+/** CMS files with a whole market are authoritative: a plan that they no longer list has been withdrawn. */
 import { groupBy } from '../lib/group-by.ts';
 import { findInsurerId, toObjectId } from '../plan/id.ts';
 import { countsTowardBenchmark, findKind } from '../plan/kind.ts';
@@ -19,7 +19,7 @@ export class CorrectedFiles {
   readonly #wholeIds = new Set<string>();
   /** Stored plans that the files lack, with whether that is certain. */
   readonly absent: (readonly [objectId: string, isCertain: boolean])[] = [];
-  /** What would vanish if the files were taken to be whole, unless the rules confirm that. */
+  /** What would disappear if the files were treated as complete. Empty if the rules confirm the removal. */
   readonly #doubts: string[] = [];
 
   /** @param rules undefined if stored plans stay as they are */
@@ -34,7 +34,7 @@ export class CorrectedFiles {
     return this.#wholeIds.has(objectId);
   }
 
-  /** Returns what people should know about the market. */
+  /** Returns the notes about the market. */
   async add(listing: Listing): Promise<Finding[]> {
     if (this.#scope === 'extract' || !(await this.#stored?.isReadable())) return [];
     const { state, planYear, plans, isComplete } = listing;
@@ -52,7 +52,7 @@ export class CorrectedFiles {
     return [];
   }
 
-  /** Says why nothing may be imported; undefined if no insurer would vanish. */
+  /** Returns why the import is refused; undefined if no insurer would disappear. */
   refuse(): string | undefined {
     if (this.#doubts.length === 0) return undefined;
     const more = this.#doubts.length > maxDoubts ? `; and ${this.#doubts.length - maxDoubts} more` : '';
@@ -98,7 +98,7 @@ export class CorrectedFiles {
     }
   }
 
-  /** An edited plan stays in any case, and must not stop every later import. */
+  /** An edited plan is never withdrawn, so its absence must not block every later import. */
   async #mayWithdraw({ objectId }: Plan): Promise<boolean> {
     const decision = await this.withdraw(objectId, true);
     return decision?.notes[0]?.remedy !== 'overwrite';

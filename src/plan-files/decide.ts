@@ -12,7 +12,7 @@ import { mergeStated, type StatedPlan } from './stated-plan.ts';
 
 const maxZeros = 20;
 
-/** Returns the ids that a plan may have had before a spreadsheet removed the zeros in front. */
+/** Returns the IDs that a plan may have had before a spreadsheet removed leading zeros. */
 function listWithZeros({ objectId, id, planYear }: StatedPlan): readonly string[] {
   if (!/^[1-9]\d*$/.test(id)) return [];
   const end = `${id}:${planYear}`;
@@ -44,7 +44,7 @@ export async function decideNew(
   }
   const decision = await toNew(stated, plan, cells, stored);
   if (plan !== undefined || (await stored?.find(objectId, plan)) === undefined) return decision;
-  // A new plan would need more columns than this one.
+  // The row lacks columns that a new plan needs, but that does not matter for a stored one.
   return { ...decision, kind: 'kept', cells: [], notes: [{ text: 'already stored', remedy: 'replace' }] };
 }
 
@@ -86,7 +86,7 @@ async function toNew(
     return { ...common, kind: 'kept', notes: [{ text }] };
   }
   if (plan !== undefined) return { ...common, kind: 'new', plan, notes: [] };
-  // Only a table of premiums lacks the plan without a cell at fault.
+  // No plan and no unreadable cell means that the file is a rate table.
   const notes = cells.length > 0 ? [] : [{ text: 'there is no such plan, so its rates were skipped' }];
   return { ...common, kind: 'invalid', notes };
 }
@@ -138,7 +138,7 @@ function update(
   const { plan: mine, cells, missing, notes: remarks = [] } = mergeStated(stated, base.plan, rules);
   if (mine === undefined) return toKept(newest.plan, cells, unreadable);
   const faults = cells.filter(({ isIgnored }) => isIgnored !== true);
-  // A cell that CMS never corrects must not block the plan's other corrections.
+  // CMS may never correct an unreadable cell, so it must not block the plan's other corrections.
   const isHarmless = rules.isWhole && !faults.some(({ isImplausible }) => isImplausible);
   if (faults.length > 0 && (!isHarmless || losesValues(base.plan, mine)))
     return toKept(newest.plan, cells, unreadable);
@@ -166,10 +166,10 @@ function update(
 const losesValues = ({ premiums: _from, ...from }: Plan, { premiums: _to, ...to }: Plan): boolean =>
   findChanges(from, to).changes.some((change) => change.to === undefined);
 
-/** Adds the changes from `base` to `mine` to the newest plan, and describes the values that stay unlike the files. */
+/** Applies the changes from `base` to `mine` to the newest plan, and describes the values that still differ from the files. */
 function keepEdits(stated: StatedPlan, base: Plan, mine: Plan, newest: Plan, rules: Rules) {
   const { plan, conflicts } = mergePlans(base, mine, newest);
-  // People change a value, import the file, and change the value back in the same file: it would stay without a word.
+  // Also reports values that were imported and then changed back in the same file, which would otherwise be kept silently.
   const said = rules.overwrites ? undefined : mergeStated(stated, plan, { ...rules, isConfirmed: true }).plan;
   const others = said === undefined ? [] : findChanges(plan, said).changes;
   const staying = [

@@ -1,4 +1,4 @@
-/** What an import decides about each plan, and what it needs for that. */
+/** The decision that an import makes about each plan, and the inputs to it. */
 import type { Plan } from '../plan/types.ts';
 import type { UnreadableCell } from '../sheets/row.ts';
 import type { MarketName, Sources } from './declarations.ts';
@@ -8,7 +8,7 @@ import type { Revisions } from './revisions.ts';
 /** How many stored plans are read at a time. Browsers have six connections to a server. */
 export const maxConcurrent = 6;
 
-/** Finds what is stored of the plans of a table. */
+/** Looks up the stored versions of a table's plans. */
 export interface StoredPlans {
   /** Returns the revision of a stored plan, and whether it is the same as in the file; undefined if it is not stored. */
   find(
@@ -32,10 +32,10 @@ export interface StoredPlans {
 
 /** What an import does with a plan of a table. */
 export interface Decision {
-  /** `invalid`: it lacks a value without which there is no plan. */
+  /** `invalid`: a required value is missing. */
   readonly kind: 'new' | 'changed' | 'deleted' | 'unchanged' | 'kept' | 'invalid';
   readonly objectId: string;
-  /** The plan as people call it. */
+  /** The plan's name in messages. */
   readonly label: string;
   /** The plan to write; undefined if it is deleted, or nothing is written. */
   readonly plan?: Plan;
@@ -53,18 +53,18 @@ export interface Decision {
 export const isWritten = ({ kind }: Decision): boolean =>
   kind === 'new' || kind === 'changed' || kind === 'deleted';
 
-/** What is not as the file says. */
+/** A difference between the file and what gets stored. */
 export interface Note {
   readonly text: string;
-  /** What an import could do so that it is. */
+  /** The import option that would resolve it. */
   readonly remedy?: 'replace' | 'overwrite' | 'remove-missing' | undefined;
 }
 
 /** How an import changes stored plans. */
 export interface Rules {
-  /** Who imports; undefined if that is unknown. */
+  /** The user who imports; undefined if unknown. */
   readonly subject: string | undefined;
-  /** Whether plans that somebody else has changed are changed, too. */
+  /** Whether to overwrite other people's changes. */
   readonly overwrites: boolean;
   /** Whether services that the file lacks are removed. */
   readonly removesMissing: boolean;

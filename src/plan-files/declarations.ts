@@ -21,7 +21,7 @@ export interface MarketName {
 
 export interface Declaration {
   readonly market: MarketName;
-  /** Has one list, so that each request stays small. */
+  /** Has only one of the market's lists, so that each request stays small. */
   readonly body: MarketDeclaration;
   /** What to declare instead if the write of one of these plans is refused; without IDs, of any plan. */
   readonly ifRefused?: { readonly objectIds?: ReadonlySet<string>; readonly body: MarketDeclaration };
@@ -42,10 +42,10 @@ export function settle(
 export const toMarketPath = ({ org, state, planYear }: MarketName): string =>
   `/v1/markets/${encodeURIComponent(state)}/${planYear}?${new URLSearchParams({ org })}`;
 
-/** Leaves a market without a benchmark, so that none is chosen from half an import. */
+/** Clears a market's benchmark plans, so that no benchmark is chosen from a half-finished import. */
 export const toWithdrawal = (market: MarketName): Declaration => ({ market, body: { benchmarkPlans: [] } });
 
-/** Takes back the publisher, the date and the result of the landscape check, which changed plans would outdate. */
+/** Clears the publisher, the date and the result of the landscape check, which are outdated once plans change. */
 export const toSourceWithdrawal = (market: MarketName): Declaration => ({ market, body: { sources: [] } });
 
 /** Returns the markets whose quotes may show these plans. A plan without a state is quoted in its counties. */
@@ -144,7 +144,7 @@ export class Declarations {
     const market = this.#open(name);
     const kind = findKind(plan);
     if (!countsTowardBenchmark(kind)) return;
-    // A listing knows better: with its service area, quotes notice where the plan lacks rates.
+    // An entry from a CMS listing wins: it has the service area, so quotes can tell where the plan lacks rates.
     if (!market.benchmarkPlans.has(plan.objectId))
       market.benchmarkPlans.set(plan.objectId, {
         kind: kind.isDental ? 'dental' : 'silver',
@@ -170,7 +170,7 @@ export class Declarations {
     this.#open(name);
   }
 
-  /** Benchmarks come first: they were withdrawn, and must not wait for a list that the API refuses. */
+  /** Benchmarks come first: they were cleared before the import, and must be restored even if the API refuses a later list. */
   *list(): Generator<Declaration> {
     for (const { name: market, benchmarkPlans, isWhole } of this.#markets.values())
       if (isWhole) yield { market, body: { benchmarkPlans: groupPlans(benchmarkPlans) } };

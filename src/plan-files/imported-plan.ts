@@ -1,10 +1,10 @@
-/** Tells the edits of a stored plan from what CMS files have stated, by the plan's history. */
+/** Uses a plan's history to separate people's edits from imported CMS values. */
 import { mergePlans } from '../plan/document/merge.ts';
 import type { Plan } from '../plan/types.ts';
 import { isCmsImport, type NewestPlan, type RevisionSummary, type Revisions } from './revisions.ts';
 
 export interface ImportedPlan {
-  /** As it would be without edits. Undefined if it was not imported in the first place. */
+  /** The plan without edits. Undefined if it was never imported. */
   readonly plan: Plan | undefined;
   /** Who made the last edit; undefined if there is none. */
   readonly editor: string | undefined;

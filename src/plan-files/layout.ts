@@ -1,4 +1,4 @@
-/** What a file layout is, and what reading it gives. */
+/** The interface of a file layout, and the results of reading one. */
 import type { Plan } from '../plan/types.ts';
 import type { UnreadableCell } from '../sheets/row.ts';
 import type { Table } from '../sheets/table.ts';
@@ -24,7 +24,7 @@ export interface Layout {
   read(tables: readonly Table[], options: ReadOptions): AsyncIterable<Item>;
 }
 
-/** What finds the rates of a stored plan. */
+/** The properties needed to look up a stored plan's rates. */
 export type StoredPlan = Pick<
   Plan,
   'objectId' | 'planYear' | 'state' | 'market' | 'metalLevel' | 'offeredTo' | 'attributes'
@@ -104,7 +104,7 @@ export interface Renewals {
 }
 
 export interface Renewal {
-  /** Last year's HIOS plan id, without a variant. */
+  /** Last year's HIOS plan ID, without a variant. */
   readonly from: string;
   /** Undefined if the plan ends. */
   readonly to: string | undefined;

@@ -8,7 +8,7 @@ import { requiredColumns } from './table/columns.ts';
 import { simpleTables } from './table/layout.ts';
 import { explainUnreadLayout } from './unread-layouts.ts';
 
-/** A table has the first layout that matches. Simple tables come first, because their other columns may have any name. */
+/** A table gets the first layout that matches. Simple tables come first, because their extra columns may have any name. */
 const layouts: readonly Layout[] = [simpleTables, cmsFiles];
 
 const hasNoHeader = `has no header with the columns ${requiredColumns.join(', ')}.`;

@@ -86,7 +86,7 @@ export class Revisions {
     while (!this.#isHistoryBehind) {
       const path = `${toPlanPath(objectId)}/revisions?${query}`;
       const page = (await this.#read(path, String(newest))) as Schemas['RevisionPage'] | undefined;
-      // Waiting again for each further plan would take too long.
+      // Waits only once per import. Waiting for each further plan would take too long.
       if (page === undefined) this.#isHistoryBehind = true;
       else {
         items.push(...page.items);
@@ -102,5 +102,5 @@ export class Revisions {
   }
 }
 
-/** In a repair, Planbase itself writes the same plan again. */
+/** A repair is not an edit: Planbase itself rewrites the same plan. */
 const isEdit = ({ operation }: { readonly operation: string }): boolean => operation !== 'repair';

@@ -1,6 +1,6 @@
 /**
- * Keeps true what markets declare about the source of their plans. An import withdraws that before it changes a market,
- * and an import of CMS files declares it anew at its end, after it has checked what is stored by then.
+ * Keeps each market's declared source accurate. An import clears it before changing the market. An import of CMS files
+ * declares it again at the end, after checking the stored plans.
  */
 import { ExplainedError } from '../lib/explained-error.ts';
 import { inGroups } from '../lib/groups.ts';
@@ -29,7 +29,7 @@ interface Market {
   readonly written: Set<string>;
   /** What was declared before; undefined if the caller may not read that. */
   readonly former: Sources | undefined;
-  /** Whether a stored plan stays although the files have other values for it. */
+  /** Whether a stored plan is kept although the files have other values for it. */
   isOutdated: boolean;
   isAllFromCms: boolean;
 }
@@ -111,7 +111,7 @@ export class MarketSources {
     return this.origin?.landscapes.some(({ states }) => states.has(state)) ?? false;
   }
 
-  /** Whether a plan is sent only in case it is new, and the API will keep the stored one. */
+  /** Whether the plan is sent as create-only but already exists, so that the API will keep the stored one. */
   async #isBlocked({ kind, objectId, revision }: Decision): Promise<boolean> {
     if (kind !== 'new' || revision !== undefined || !(await this.#stored?.isReadable())) return false;
     return (await this.#stored?.find(objectId, undefined)) !== undefined;
@@ -163,7 +163,7 @@ function listResults(comparison: MarketComparison, fingerprints: Fingerprints): 
   ];
 }
 
-/** @param isReadable whether it is known which plans were stored, so that none is refused for having other values */
+/** @param isReadable whether stored plans could be read. If not, a refused write may mean that one has other values. */
 function declare(
   { name, quoted, written, former = [] }: Market,
   comparison: MarketComparison | undefined,
@@ -171,7 +171,7 @@ function declare(
   date: string | undefined,
   isReadable: boolean,
 ): Declaration {
-  // Without a new check, an earlier one holds as long as no plan changes.
+  // Without a new check, the earlier result stands only if no plan has changed.
   const earlier = written.size > 0 ? [] : former;
   const results: Result[] =
     comparison === undefined

@@ -24,7 +24,7 @@ export interface StatedPlan {
 export interface StatedValues {
   /** Undefined if a required value is missing. */
   readonly plan: Plan | undefined;
-  /** The part of the stored plan that such files can state. The rest of it stays. */
+  /** The part of the stored plan that such files replace. The rest is kept. */
   readonly replaced: Plan | undefined;
   /** Cells that could not be used. */
   readonly cells: readonly UnreadableCell[];
@@ -77,7 +77,7 @@ function mergeValues(
 ): Omit<MergedPlan, 'cells'> {
   if (plan === undefined || stored === undefined) return { plan, missing: [] };
   const { benefits = [] } = plan;
-  // Files that state no benefits lack none.
+  // If the files have no benefits at all, none counts as missing.
   const mayLack = !removesMissing && replaced?.benefits?.length !== 0;
   const missing = ((mayLack && stored.benefits) || []).filter(
     ({ code, name }) => !benefits.some((each) => each.code === code || each.name === name),
@@ -89,7 +89,7 @@ function mergeValues(
   return { plan: { ...merged, planCostShares }, missing: missing.map(({ name }) => name) };
 }
 
-/** A deductible above its out-of-pocket maximum is unreadable, and there is no plan without it. */
+/** Treats a deductible above the out-of-pocket maximum as unreadable. A plan needs one, so there is then no plan. */
 function doubtCosts(
   id: string,
   values: StatedValues,

@@ -27,7 +27,7 @@ export type Step =
   | Finding
   | Difference
   | { readonly kind: 'decision'; readonly decision: Decision }
-  /** The files may be only an extract, unless the rules remove what is missing. Nothing follows. */
+  /** The files may be only an extract, and the rules do not confirm removals. This is the last step. */
   | { readonly kind: 'refusal'; readonly text: string }
   /** To be sent before the decisions that follow. */
   | { readonly kind: 'withdrawal'; readonly declaration: Declaration }
@@ -44,7 +44,7 @@ export interface StepOptions extends Pick<ReadOptions, 'org' | 'states' | 'needs
   readonly rules: Rules | undefined;
   /** Without stored plans: the states and years that a file of ZIP codes by itself is for. */
   readonly markets?: readonly Omit<MarketName, 'org'>[];
-  /** Learns how many plans there are, if the files list them first. */
+  /** Called with the number of plans, if the files list them first. */
   readonly onTotal?: (plans: number) => void;
 }
 
@@ -144,7 +144,7 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
   }
   if (declarations.lacksYears)
     yield { kind: 'gap', text: "ZIP codes are stored with a year's plans. Import them with the plan files." };
-  // Without a listing, nothing says which market such a plan is missing from.
+  // A plan without a readable state could be missing from any market, so none can be declared whole.
   const isUncertain = scope === 'whole' && unplaced.length > 0;
   if (isUncertain) {
     const text = `No market is declared whole, because ${unplaced[0]} cannot be read or has no state (${count(unplaced.length, 'plan')} in all).`;
@@ -180,7 +180,8 @@ async function* decideAll(
   options: StepOptions,
   corrections: CorrectedFiles,
 ): AsyncGenerator<Step | MarketFact | Origin> {
-  // A market must not be withdrawn for plans that are stored already. Other imports need not read the stored plans.
+  // Imports that declare markets compare with stored plans, so that unchanged ones withdraw no market. Others can skip
+  // those reads.
   let hasMarkets = options.scope === 'whole';
   const toStep = async (item: Item): Promise<Step | MarketFact | Origin> => {
     if (item.kind !== 'plan') return item;

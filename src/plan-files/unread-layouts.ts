@@ -1,4 +1,4 @@
-/** Layouts that people have and Planbase does not read. Naming one helps more than advice on each of its columns. */
+/** Recognizes common layouts that Planbase cannot read. Naming the layout helps more than an error for each column. */
 import { squash } from '../sheets/header.ts';
 import { textOf } from '../sheets/row.ts';
 import type { Table } from '../sheets/table.ts';

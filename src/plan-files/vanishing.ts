@@ -1,4 +1,7 @@
-/** An insurer rarely leaves in a correction, but is often left out of an extract. `import` and `publish` both ask first. */
+/**
+ * Finds insurers that would disappear. That is rare in a correction but common in an extract, so `import` and `publish` ask
+ * first.
+ */
 import type { Plan } from '../plan/types.ts';
 
 const parts = ['plans', 'rates', 'benefits'] as const;

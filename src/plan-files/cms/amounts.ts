@@ -11,7 +11,7 @@ const toDeductible: ToColumn = (insurance, tier, whom) => `${insurance}Ded${tier
 const toMaximum: ToColumn = (insurance, tier, whom) => `${insurance}${tier}${whom}MOOP`;
 
 const forIndividual = ['Individual'];
-/** The second was the name until 2015. State-based exchanges still use it, for `$9100 per person | $18200 per group`. */
+/** `Family` was the column's name until 2015. State-based exchanges still use it, for `$9100 per person | $18200 per group`. */
 const forFamily = ['FamilyPerGroup', 'Family'];
 const toGroupPart = (text: string): string => text.replace(/^.*\|\s*/, '');
 const toPersonPart = (text: string): string => text.replace(/\s*\|.*$/, '');
@@ -60,13 +60,13 @@ function toAmounts(medical: Threshold, drugs: Threshold | undefined, maximum: Th
   });
 }
 
-/** Returns undefined for no amounts, and if one of them is undefined. */
+/** Returns the sum; undefined if the list is empty or any amount is undefined. */
 export function addAll(amounts: readonly (number | undefined)[]): number | undefined {
   if (amounts.length === 0 || amounts.includes(undefined)) return undefined;
   return amounts.reduce<number>((sum, amount = 0) => sum + amount, 0);
 }
 
-/** Reads each amount from the first of some network tiers that states it. */
+/** Reads each amount from the first network tier that states it. */
 class AmountColumns {
   readonly #row: Row;
   readonly #tiers: readonly string[];
@@ -120,7 +120,7 @@ class AmountColumns {
     const column = familyColumn.replace('PerGroup', 'PerPerson');
     const text = this.#row.text(column);
     if (text === '' || (column === familyColumn && !text.includes('|'))) return undefined;
-    // Without an amount for each person, the family must meet its own first.
+    // Without a per-person amount, the family amount applies to each member (an aggregate limit).
     if (saysNothing(toPersonPart(text))) return this.#readPart(familyColumn, toGroupPart);
     return this.#readPart(column, toPersonPart);
   }

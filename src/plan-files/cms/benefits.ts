@@ -13,7 +13,7 @@ import { readName } from './values.ts';
 const toPriceColumns = (tier: string) => ({
   copay: `Copay${tier}`,
   coinsurance: `Coins${tier}`,
-  /** Until 2015, a column of its own said whether a price in network applies after the deductible. */
+  /** Until 2015, a separate column said whether an in-network price applies after the deductible. */
   isAfter: `IsSubjToDed${tier.replace('Inn', '')}`,
 });
 
@@ -52,7 +52,7 @@ export function checkPriceColumns({ table, header, columns }: CmsFile): Finding[
   ];
 }
 
-/** The files of a year have 1.5 million benefits, most of them many times. Plans share those that are the same. */
+/** A year's files have 1.5 million benefits, mostly duplicates, so plans share equal ones. */
 export class Benefits {
   readonly #known = new Map<string, BenefitDraft>();
   readonly #columns: readonly { readonly name: string; readonly at: number }[];
@@ -69,7 +69,7 @@ export class Benefits {
    * @param unreadable the list to which the row adds its unreadable cells
    */
   read(row: Row, { cells }: TableRow, unreadable: readonly UnreadableCell[]): BenefitDraft | undefined {
-    // Only `row` reports a cell with a fault.
+    // Text cells are read directly. Other cells go through `row`, which reports unreadable ones.
     const texts = this.#columns.map(({ name, at }) =>
       typeof cells[at] === 'string' ? cells[at] : row.text(name),
     );
@@ -115,7 +115,7 @@ function readTerms(row: Row): Partial<BenefitDraft> {
 
 function readTierPrice(row: Row, columns: typeof firstTier): Price | undefined {
   const price = row.price(columns);
-  // CMS has a column for each kind of price, so a percentage alone in this one has slipped there.
+  // CMS has separate columns for copays and coinsurance, so a bare percentage in the copay column is misplaced.
   if (price?.text !== undefined && /^[^$]*%/.test(row.text(columns.copay))) {
     row.unreadable(columns.copay);
     return { text: price.text };

@@ -11,7 +11,7 @@ export interface PremiumFiles {
   readonly hasPlans: boolean;
 }
 
-/** The files of one import. Without one of them, stored plans keep what it would state. */
+/** The files of one import. If one is absent, stored plans keep the values that it would have supplied. */
 export interface CmsFiles {
   readonly plans: CmsFile | undefined;
   readonly benefits: CmsFile | undefined;
@@ -20,7 +20,7 @@ export interface CmsFiles {
   readonly crosswalk: CmsFile | undefined;
   readonly zipCodes: CmsFile | undefined;
   readonly skipped: readonly CmsFile[];
-  /** Set if there are only landscape files: why they cannot be imported, unless they check stored plans. */
+  /** Set if there are only landscape files: the error to show, unless they can be used to check stored plans. */
   readonly refusal?: string;
 }
 
@@ -88,7 +88,7 @@ function requireColumns({ table, kind, header, columns }: CmsFile): void {
   const missing = columns.findMissing(kind.needs);
   if (missing !== undefined)
     throw new ExplainedError(`${nameTable(table)} is missing the column ${missing}.`);
-  // The landscape file repeats the names of columns that are not read.
+  // The landscape file has duplicate column names, but only in columns that are not read.
   if (kind.name === 'landscape') return;
   const names = header.texts.map(normalize);
   const repeated = names.findIndex((name, index) => name !== '' && names.indexOf(name) < index);

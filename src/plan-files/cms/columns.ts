@@ -35,7 +35,7 @@ export const listNames = (column: string): string[] => [column, ...(otherNames[c
 
 /** The header of a CMS file. Finds columns by their federal name, whatever the capitals, spaces and spelling. */
 export class CmsColumns extends Map<string, number> {
-  /** Every row asks for the same names again. */
+  /** Caches lookups, because every row asks for the same names. */
   readonly #asked = new Map<string, number>();
 
   constructor(header: readonly string[]) {

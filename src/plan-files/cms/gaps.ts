@@ -3,7 +3,7 @@ import { getOrAdd } from './values.ts';
 
 const maxExamples = 10;
 
-/** Collects what is missing from an import, to say each kind of gap once. */
+/** Collects what is missing from an import, so that each kind of gap is reported once. */
 export class Gaps {
   readonly #examples = new Map<string, Set<string>>();
   readonly #notes = new Set<string>();
@@ -13,7 +13,7 @@ export class Gaps {
     getOrAdd(this.#examples, kind, () => new Set()).add(example);
   }
 
-  /** Like `add`, for what people should know although nothing is missing. */
+  /** Like `add`, but for information rather than missing data. */
   note(kind: string, example: string): void {
     this.#notes.add(kind);
     this.add(kind, example);

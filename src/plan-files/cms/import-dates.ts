@@ -21,7 +21,7 @@ export class ImportDates {
   /** For each file, its distinct values. */
   readonly #files: Map<string, Dated>[] = [];
 
-  /** Returns the same file, which adds its dates while it is read. */
+  /** Returns the same file with a hook that collects its dates while it is read. */
   watch(file: CmsFile): CmsFile {
     const { columns } = file;
     if (!columns.has('ImportDate')) return file;
@@ -34,7 +34,7 @@ export class ImportDates {
       ...file,
       onRow(_, { cells, place, notation }) {
         const isRepeated = (at: number) => cells[at] === last?.[at];
-        // Millions of rows repeat the one above.
+        // A shortcut: millions of rows have the same values as the previous row.
         if (last && isRepeated(dateAt) && isRepeated(yearAt) && isRepeated(stateAt) && isRepeated(planAt))
           return;
         last = cells;
@@ -69,7 +69,7 @@ export class ImportDates {
     return readDates(this.#files).flatMap((dates) => {
       const first = dates.find(({ day }) => day === undefined);
       if (first === undefined) return [];
-      // Only the day counts, and without its time it gets the advice for dates.
+      // Drops the time, so that the error message gives the advice for dates.
       const value = first.text.replace(/ \d\d?:.*/, '');
       const cell = describe({ ...first.source.place, column: 'ImportDate', value });
       return `${cell} The plans' date ignores such cells.`;
@@ -84,15 +84,15 @@ function findOrder(texts: readonly string[]): Notation['order'] {
 }
 
 /**
- * Some files have no date that shows whether the day comes first. CMS puts the month first, but next to a file that was
- * saved the other way, such a file may be either.
+ * In some files, no date reveals whether the day or the month comes first. CMS puts the month first, but if another file
+ * was saved with the day first, such a file is ambiguous.
  */
 function readDates(files: readonly ReadonlyMap<string, Dated>[]): ReadDate[][] {
   const surveyed = files.map((found) => {
     const dates = [...found.values()];
     const texts = dates.map(({ text }) => text);
     const order = dates[0]?.source.notation?.order === 'day first' ? 'day first' : findOrder(texts);
-    // Only a date with the month first can contradict one with the day first.
+    // Adds a day-first date as a probe: it conflicts only if some date clearly has the month first.
     return {
       dates,
       order,

@@ -3,7 +3,7 @@ import { readWhole, readYear, readYesNo } from '../../sheets/cells.ts';
 import type { Row } from '../../sheets/row.ts';
 import { getOrAdd, readName, readState } from './values.ts';
 
-/** What says whose service area or network an id means. */
+/** The scope within which the ID of a service area or network is unique. */
 export interface Seller extends Pick<PlanKind, 'market' | 'isDental'> {
   readonly planYear: number;
   readonly state: string;
@@ -11,7 +11,7 @@ export interface Seller extends Pick<PlanKind, 'market' | 'isDental'> {
 }
 
 interface Entry<Value> {
-  /** Undefined for all. */
+  /** Undefined if the row applies to all markets. */
   readonly market: Seller['market'] | undefined;
   readonly isDental: boolean | undefined;
   readonly value: Value;
@@ -38,7 +38,7 @@ export class IssuerIndex<Value> {
     this.#create = create;
   }
 
-  /** Returns what a row adds to, and its state; undefined if a cell that decides this is unreadable. */
+  /** Returns the entry for a row's ID, and its state; undefined if one of the identifying cells is unreadable. */
   open(row: Row): { readonly state: string; readonly value: Value } | undefined {
     const planYear = row.require('BusinessYear', readYear);
     const state = row.require('StateCode', readState);

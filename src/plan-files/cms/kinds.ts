@@ -4,8 +4,8 @@ import type { Table } from '../../sheets/table.ts';
 import { CmsColumns, listNames, normalize } from './columns.ts';
 
 /**
- * The CMS Public Use Files, and the tables that go with them. A table is of the first kind whose `marks` it has. Without
- * one of the columns in `needs`, plans would be wrong. A kind that `isSkipped` has nothing that Planbase stores.
+ * The CMS Public Use Files, and the tables that go with them. A table gets the first kind whose `marks` columns it has. The
+ * columns in `needs` are required. A kind that `isSkipped` has nothing that Planbase stores.
  */
 const kinds = [
   {

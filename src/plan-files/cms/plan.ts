@@ -40,7 +40,7 @@ const otherTiers = [
   ['combined', 'CombInnOon'],
 ] as const;
 
-/** What a row may state, so that a stored plan loses those that its row no longer has. */
+/** The documents that a row can supply. A stored plan loses any of these that its row no longer has. */
 export const documentNames = ['sbc', 'brochure', 'formulary'] as const;
 export const attributeNames = [
   'source',
@@ -82,7 +82,7 @@ export function readPlan(row: Row, id: string): CmsPlan {
     metalLevel: row.read('MetalLevel', readMetalLevel),
   });
   const attributes = readAttributes(row, id);
-  // A plan whose metal level is not known may be a silver plan.
+  // Assumes silver if the metal level is unknown, because the plan may then count toward the benchmark.
   const kind = findKind({ objectId: id, metalLevel: 'Silver', ...texts, attributes });
   const offeredTo = row.read('ChildOnlyOffering', (text) => offerings.get(squash(text)));
   const others = {
@@ -131,7 +131,7 @@ type Described = Pick<
   'objectId' | 'planYear' | 'planName' | 'state' | 'market' | 'metalLevel' | 'offeredTo' | 'attributes'
 >;
 
-/** Returns what finds the premiums of a plan, whether it comes from a file or is stored. */
+/** Returns the keys for looking up a plan's premiums, whether the plan comes from a file or the store. */
 export function toRatedPlan(hiosPlanId: string, plan: Described): RatedPlan | undefined {
   const { planYear, state, planName, offeredTo, attributes } = plan;
   if (planYear === undefined || state === undefined) return undefined;
@@ -180,8 +180,8 @@ function readAttributes(row: Row, id: string): Record<string, string> {
 }
 
 /**
- * An insurer files its own value where CMS's calculator does not fit the plan. No quote depends on it, so one that is
- * unreadable fails no import: it stays as it is filed, and the check of these values names it.
+ * An insurer files its own value if CMS's calculator does not fit the plan. No quote depends on it, so an unreadable one
+ * does not fail the import: it is stored as filed, and the actuarial value check reports it.
  */
 function readActuarialValue(row: Row): string | undefined {
   const text = ['IssuerActuarialValue', 'AVCalculatorOutputNumber']
@@ -190,7 +190,7 @@ function readActuarialValue(row: Row): string | undefined {
   return text && ((readShare(text) ?? readShare(`${text}%`))?.toFixed(4) ?? text);
 }
 
-/** In the early years the column has dollars a month, which say nothing about the share at each age. */
+/** Before 2018, the column had dollars per month, which cannot be converted to a share of the premium. */
 function readDentalShare(row: Row, planYear = 0): number | undefined {
   const column = 'EHBPediatricDentalApportionmentQuantity';
   const text = row.text(column);

@@ -1,4 +1,4 @@
-/** Joins rates, service areas and rating areas into premiums, and accounts for what does not fit together. */
+/** Joins rates, service areas and rating areas into premiums, and reports whatever does not match. */
 import { present } from '../../plan/document/make.ts';
 import type { Premium } from '../../plan/types.ts';
 import type { PremiumFiles } from './choose-files.ts';
@@ -12,7 +12,7 @@ import { readServiceAreas, type ServiceArea } from './service-areas.ts';
 import { addSingleAreas } from './single-areas.ts';
 import { getOrAdd } from './values.ts';
 
-/** What finds the premiums of a plan. */
+/** The keys for looking up a plan's premiums. */
 export interface RatedPlan extends Seller {
   /** The plan's id without its variant. */
   readonly standardId: string;
@@ -54,7 +54,7 @@ export class CmsPremiums {
 
   static async *read(files: PremiumFiles, states: States, gaps: Gaps): Reader<CmsPremiums> {
     const serviceAreas = yield* readServiceAreas(files.serviceAreas, states);
-    // A table of the whole country may have faults in states that do not matter.
+    // Reads only the states in use, because a nationwide table may have errors in others.
     const listed = yield* readRatingAreas(files.ratingAreas, serviceAreas.states);
     const rates = yield* readRates(files.rates, states);
     const ratingAreas = files.hasPlans ? yield* addSingleAreas(listed, rates, files) : listed;
@@ -79,7 +79,7 @@ export class CmsPremiums {
     return this.#last.premiums;
   }
 
-  /** Adds to the gaps the rates that no plan has asked for. */
+  /** Reports the rates that no plan has used. */
   accountForRates(lacking: string): void {
     for (const key of this.#unusedRates)
       this.#gaps.add(`Rates in ${this.#files.rates.table.file} ${lacking}`, key);

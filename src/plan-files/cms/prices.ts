@@ -11,7 +11,7 @@ export type Prices = Omit<Premium, 'ratingArea' | 'counties' | 'zipCodes' | 'val
 export interface Priced {
   /** Undefined if there are only placeholders: the plan is not sold there. */
   readonly prices: Prices | undefined;
-  /** What the file lacks, such as `ages 15-20, 40`. Unreadable cells have been named already. */
+  /** What the file lacks, such as `ages 15-20, 40`. It omits unreadable cells, which have already been reported. */
   readonly missing: readonly string[];
 }
 
@@ -25,14 +25,14 @@ const isStated = (rate: number): boolean => rate > 0 || rate === unknown;
 
 export function toPrices(group: RateGroup, isChildOnly: boolean): Priced {
   const [usual, tobacco] = [toLookup(group.byAge?.rates), toLookup(group.tobaccoByAge?.rates)];
-  // Next to family tiers, rates by age are for children alone.
+  // If there are family tiers, rates by age apply only to child-only policies.
   const sold =
     group.byAge === undefined ? [] : findSoldAges(usual, isChildOnly || group.byTier !== undefined);
   const oldest = sold.at(-1);
   const prices = toSteps(sold, usual);
   const unknownAges = sold.filter((age) => usual(age) <= 0);
 
-  // Until the first tobacco rate, children pay the usual one.
+  // Children younger than the first tobacco rate pay the regular rate.
   const firstTobacco = sold.find((age) => isStated(tobacco(age)));
   const isRated = firstTobacco !== undefined || group.ratesTobacco === true;
   const tobaccoAges = isRated

@@ -9,7 +9,7 @@ import type { CmsFile } from './kinds.ts';
 import { type Reader, type States, visitRows } from './rows.ts';
 import { getOrAdd, readName } from './values.ts';
 
-/** What stands in place of a rate: no row or a blank cell; a placeholder such as 9999; a cell that has been named. */
+/** Markers in place of a rate: no row or a blank cell; a placeholder such as 9999; an unreadable cell, already reported. */
 export const [absent, notSold, unknown] = [0, -1, -2];
 
 /** Rates by position. The files of a year have 2.2 million, and maps would take ten times the memory. */
@@ -22,7 +22,7 @@ export class RateList {
     this.#rows = new Int32Array(length);
   }
 
-  /** Puts the rate in a cell at some positions. One that gets two different rates is unknown. */
+  /** Stores a cell's rate at the given positions. A position that gets two different rates becomes unknown. */
   read(
     row: Row,
     number: number,
@@ -96,7 +96,7 @@ export async function* readRates(file: CmsFile, states: States): Reader<PlanRate
   const readKnownAges = (text: string) => getOrAdd(knownAges, text, () => readAges(text));
   let last: { readonly texts: readonly string[]; readonly group: RateGroup } | undefined;
   yield* visitRows(file, states, (row, { place }) => {
-    // The ages of a group usually follow each other, and reading its days again for each would take most of the time.
+    // Rows of one group are usually adjacent, and parsing its dates for each row would take most of the time.
     if (!last?.texts.every((text, at) => text === row.text(keyColumns[at] ?? ''))) {
       const group = openGroup(plans, row);
       last = group && { group, texts: keyColumns.map((column) => row.text(column)) };
@@ -115,8 +115,8 @@ export async function* readRates(file: CmsFile, states: States): Reader<PlanRate
 const maxWideBands = 12;
 
 /**
- * A handful of ages from the youngest to the oldest are the starts of age bands, as in a table of premiums. A list that
- * was cut off or has lost some rows looks different, and its missing ages stay unknown.
+ * Whether the file lists only a few ages, from the youngest to the oldest, which then start wide age bands. A truncated or
+ * incomplete list looks different, and its missing ages stay unknown.
  */
 function hasWideBands({ byAge, hasUnreadableAge }: RateGroup): boolean {
   if (byAge === undefined || hasUnreadableAge) return false;
@@ -203,7 +203,7 @@ function toPositions(from: number, to: number): number[] {
 
 /** Insurers must fill every cell, and file 0, 0.01, 9999, 99999.99 and the like for people who cannot buy a plan. */
 function readRate(text: string, notation: Notation, highest: number): number | undefined {
-  // Some rates are not rounded. `412.125` cannot be thousands of dollars, unless it is a placeholder.
+  // Some rates are not rounded: the point in `412.125` is a decimal point, unless the value is a placeholder.
   const isUnrounded = /^\d{2,3}\.\d{3}$/.test(text) && !/^[9.]+$/.test(text);
   // Nearly all rates are dollars and cents, which every notation reads alike.
   const rate = isUnrounded || /^\d+\.\d\d$/.test(text) ? Number(text) : readAmount(text, notation);

@@ -32,13 +32,13 @@ const losAngeles = '06037';
 /** What the rows say about a county, or about a whole state. */
 interface Stated {
   readonly areas: Map<string, number>;
-  /** The first cell that gives a prefix a second area. */
+  /** For each prefix, the first cell that assigns it a second rating area. */
   readonly conflicts: Map<string, UnreadableCell>;
   /** Whether a table lists all of its ZIP codes. */
   isListedWhole: boolean;
 }
 
-/** Stands for the county in rows that hold in all counties of a state. */
+/** The county key for rows that apply to a whole state. */
 const statewide = '';
 
 export async function* readRatingAreas(files: readonly CmsFile[], states: States): Reader<RatingAreas> {
@@ -122,20 +122,20 @@ async function* resolveState(
   return found;
 }
 
-/** Whether a county's rows say no more than which of these areas prevail in it. */
+/** Whether a county's rows only give its main rating area, which must be one of those in `byZipCode`. */
 function isRatedBy(byZipCode: AreasByPrefix, { areas }: Stated): boolean {
   const known = new Set(byZipCode.values());
   return [...areas].every(([prefix, area]) => prefix === '' && known.has(area));
 }
 
-/** Names and leaves out what has two rating areas. */
+/** Reports and omits the prefixes that have two rating areas. */
 async function* resolve({ areas, conflicts, isListedWhole }: Stated): Reader<AreasByPrefix> {
   for (const cell of conflicts.values()) yield { kind: 'cell', cell };
   const usable = new Map([...areas].filter(([prefix]) => !conflicts.has(prefix)));
   const [only, other] = new Set(usable.values());
   const isWhole = usable.has('') || (isListedWhole && conflicts.size === 0);
   if (isWhole && only !== undefined && other === undefined) return new Map([['', only]]);
-  // Next to areas by ZIP code, that of the whole county is only the prevailing one.
+  // If the county is divided by ZIP code, its county-wide row gives only the main area, so it is dropped.
   usable.delete('');
   return usable;
 }

@@ -2,7 +2,7 @@ import type { Plan } from '../../plan/types.ts';
 import type { CmsFiles } from './choose-files.ts';
 import { attributeNames, documentNames } from './plan.ts';
 
-/** Returns the part of a stored plan that these files state anew, besides its rates. */
+/** Returns the part of a stored plan that these files replace, apart from its rates. */
 export function findReplaced(stored: Plan, { benefits, networks }: CmsFiles): Plan {
   const { premiums: _, ...plan } = stored;
   return {

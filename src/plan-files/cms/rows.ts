@@ -11,9 +11,12 @@ export type Reader<Result> = AsyncGenerator<Finding, Result, undefined>;
 
 export type States = ReadOptions['states'];
 
-/** The rows that decide how a file writes `1,250` and `1/4/2026`. A second pass over millions would take too long. */
+/**
+ * How many rows are sampled to detect how a file writes `1,250` and `1/4/2026`. A second pass over millions would be too
+ * slow.
+ */
 const maxNotationRows = 2_000;
-/** The normalized names of columns with amounts or days. */
+/** The normalized names of columns with amounts or dates. */
 const measured =
   /^(?:[tmd]ehb|sbc|copay|coins|individual|couple|primary|premium|medicald|medicalm)|effective|expiration/;
 
@@ -66,7 +69,7 @@ function toBeginning(table: Table): Table {
   return { ...table, batches };
 }
 
-/** Keeps a row whose state is unreadable, so that it gets named. */
+/** Keeps a row whose state is unreadable, so that it gets reported. */
 function filterStates({ columns }: CmsFile, states: States): (row: TableRow) => boolean {
   if (states === undefined) return () => true;
   const [stateAt, planAt] = [columns.get('StateCode'), columns.get('PlanId')];

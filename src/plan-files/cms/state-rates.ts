@@ -4,13 +4,13 @@ import type { Premium } from '../../plan/types.ts';
 import type { Place } from '../../sheets/row.ts';
 import { type ChangeRates, toFaultCell } from '../stated-plan.ts';
 
-/** States the rates of a plan, each of which is complete for its rating area and period. */
+/** Returns the function that applies a plan's CMS rates, each of which is complete for its rating area and period. */
 export function stateRates(premiums: Premium[], id: string, place: Place): ChangeRates {
   const change: ChangeRates = ({ premiums: stored, ...plan }, rules) => {
     if (premiums.length === 0)
       return { premiums: rules.isWhole ? [] : (stored ?? []), missing: [], cells: [] };
     if (stored !== undefined && rules.isWhole) {
-      // However far a corrected rate moves, the stored one is the doubtful one.
+      // Complete CMS files outrank stored rates, so even a large change is not checked against them.
       const alone = change(plan, rules);
       return areSameRates(alone.premiums, stored) ? { ...alone, premiums: stored } : alone;
     }
@@ -22,7 +22,7 @@ export function stateRates(premiums: Premium[], id: string, place: Place): Chang
       premiums.map(toStatedRates),
       rules,
     );
-    // A jump concerns every age, so the first one stands for its rating area.
+    // An implausible jump affects every age, so only the first is reported for each rating area.
     const firsts = faults.filter(({ rates }, at) => rates !== faults[at - 1]?.rates);
     const cells = firsts.map(({ rates, ...fault }) =>
       toFaultCell(place, id, { ...fault, column: `${nameRates(rates)}, ${fault.column}` }),

@@ -24,7 +24,7 @@ export async function* readStoredPremiums(
   const plans: StoredPlan[] = [];
   for await (const plan of stored) plans.push(plan);
   const place = { file: files.rates.table.file, row: 0 };
-  // An export has the plans that were changed last at its end. An interrupted import would then continue behind others.
+  // Sorts by ID. An export lists recently changed plans last, so a resumed import would otherwise run in another order.
   for (const plan of plans.sort((a, b) => (a.objectId < b.objectId ? -1 : 1))) {
     const hiosPlanId = plan.attributes?.['hiosPlanId'];
     const rated = hiosPlanId === undefined ? undefined : toRatedPlan(hiosPlanId, plan);

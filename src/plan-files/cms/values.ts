@@ -34,7 +34,7 @@ export function toCurrentCodes(county: string): string[] {
   return current.length === 0 ? [county] : current;
 }
 
-/** What all ZIP codes of a state begin with, and a spreadsheet removes. */
+/** Returns the leading zeros of a state's ZIP codes, which spreadsheets remove. */
 function findLeadingZeros(state: string): string {
   if (state === 'PR' || state === 'VI') return '00';
   return ['CT', 'MA', 'ME', 'NH', 'NJ', 'RI', 'VT'].includes(state) ? '0' : '';

@@ -23,7 +23,7 @@ export interface Candidate {
 
 const maxInsurers = 20;
 const maxPlans = 5;
-/** Of the plans that are not described, so many are still named. */
+/** How many further plans are listed by ID only. */
 const maxIds = 30;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
@@ -58,7 +58,7 @@ export function checkMarkets(
   return { comparisons, findings: [...findings, ...summarize(comparisons), ...listDifferences(comparisons)] };
 }
 
-/** A file that names no plan year is for the one that it fits best, and of equal ones for the latest. */
+/** A file without a plan year is compared with the year that it matches best, or the latest in a tie. */
 function chooseYears(
   years: readonly Candidate[],
   { states }: Landscape,

@@ -1,4 +1,4 @@
-/** Says what the columns of the landscape file ask of a quote. */
+/** Translates each column of the landscape file into the quote that should reproduce it. */
 import type { Variant } from '../../plan/id.ts';
 import { type Household, toHousehold } from '../../plan/rating/household.ts';
 import { squash } from '../../sheets/header.ts';

@@ -157,8 +157,8 @@ function sharesRates({ variants }: QuotedPlan): boolean {
 }
 
 /**
- * Whether the file must list a plan in a county. It need not if the plan serves only some ZIP codes there, unless it lists
- * the plan nowhere. The first digits of ZIP codes divide a county into rating areas, not service areas.
+ * Whether the file must list a plan in a county. A plan that serves only some of its ZIP codes may be omitted, unless the
+ * file omits it everywhere. ZIP prefixes do not count here: they divide a county into rating areas, not service areas.
  */
 function isExpected({ rates }: PlanCard, county: string, isListedElsewhere: boolean): boolean {
   return listRatesIn(rates, county).some(

@@ -88,8 +88,8 @@ function comparePremiums(
 }
 
 /**
- * The file has no ZIP codes, so a row holds wherever in the county its rating area does. Returns undefined if the plan is
- * sold only in other parts of the county.
+ * The file has no ZIP codes, so a row applies to the part of the county in its rating area. Returns undefined if the plan
+ * is sold only in other parts.
  */
 function findPlace(
   rates: PlanCard['rates'],

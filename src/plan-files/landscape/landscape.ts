@@ -11,8 +11,8 @@ import { getOrAdd, readName, readState, requireCounty, toCurrentCodes } from '..
 import { findValueColumns, type ValueColumn } from './columns.ts';
 
 /**
- * What stands in place of an amount: a blank cell or "Not Applicable"; "Included in Medical"; "See Plan Brochure"; a cell
- * that has been named.
+ * Markers in place of an amount: a blank cell or "Not Applicable"; "Included in Medical"; "See Plan Brochure"; an
+ * unreadable cell, already reported.
  */
 export const [unstated, included, elsewhere, unreadable] = [-1, -2, -3, -4];
 
@@ -26,7 +26,7 @@ export interface LandscapePlan {
   /** CMS's own files have no such column. */
   readonly planYear: number | undefined;
   readonly isDental: boolean;
-  /** Whether the row says that adults and children alone can both buy the plan. */
+  /** Whether the plan is sold both to adults and as a child-only policy. */
   readonly isForAll: boolean;
   readonly hasUnreadableCell: boolean;
   /** In cents, in the order of `Landscape.columns`. */
@@ -45,7 +45,7 @@ const idColumn = 'Plan ID (Standard Component)';
 const maxCents = 2 ** 31 - 1;
 
 export class Landscape {
-  /** Begins a message. */
+  /** The file's name in messages. */
   readonly name: string;
   readonly columns: readonly ValueColumn[];
   /** By state and county. */
@@ -54,7 +54,7 @@ export class Landscape {
   readonly unplaced = new Set<string>();
   /** The last offer of each plan in each rating area. */
   readonly #offers = new Map<string, LandscapePlan>();
-  /** A few hundred texts fill millions of cells with deductibles and maximums. */
+  /** Caches parsed deductibles and maximums: a few hundred distinct texts fill millions of cells. */
   readonly #limits = new Map<string, number>();
   readonly #values: Int32Array;
 
@@ -140,7 +140,7 @@ function readPlainAmount(cell: Cell): number | undefined {
 function readValue(text: string, notation: Notation): number | undefined {
   if (/^included in medical$/i.test(text)) return included;
   if (/^see plan brochure$/i.test(text)) return elsewhere;
-  // Some rates are not rounded, and no premium has hundreds of thousands of dollars.
+  // Some rates are not rounded: the point in `412.125` is a decimal point, because no premium is that high.
   const dollars = /^\d{3}\.\d{3}$/.test(text) ? Number(text) : readAmount(text, notation);
   return dollars === undefined || toCents(dollars) > maxCents ? undefined : toCents(dollars);
 }

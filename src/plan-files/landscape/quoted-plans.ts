@@ -1,4 +1,4 @@
-/** The plans of a market that a landscape file can list, with no more of them than it can check. */
+/** The plans of a market that a landscape file can list, reduced to the values that it can check. */
 import { splitVariant, toShownId, type Variant } from '../../plan/id.ts';
 import { findKind } from '../../plan/kind.ts';
 import { fromCents, toCents } from '../../plan/money.ts';

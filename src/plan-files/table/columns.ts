@@ -66,7 +66,7 @@ const usualTiers = ['in-network-2', 'out-of-network', 'combined'];
 const isNetwork = (tier: string): boolean =>
   usualTiers.includes(tier) || (/\b(?:network|tier)\b/i.test(tier) && !/^network /i.test(tier));
 
-/** Remembers what a function returns for each name of a column: every row asks for the same ones. */
+/** Memoizes a function of a column's name, because every row asks for the same ones. */
 function remember<Result>(read: (name: string) => Result): (name: string) => Result {
   const known = new Map<string, Result>();
   return (name) => {
@@ -82,7 +82,7 @@ const toOwnColumn = remember((name) =>
 /** Returns the name of the column with a price or an amount of another network tier, as `toColumnName` keeps it. */
 export const toTierColumn = (tier: string, member: string): string => toOwnColumn(`${tier} ${member}`);
 
-/** Returns the network tier and the member of such a column; undefined for other columns. */
+/** Returns the network tier and the property of such a column; undefined for other columns. */
 const readTierColumn = remember((name): readonly [tier: string, member: string] | undefined => {
   const [, prefix = '', tier = '', member = ''] =
     /^(network )?([^\s,;"][^,;"\t\r\n]*) (\S+)$/.exec(name) ?? [];
@@ -98,7 +98,7 @@ export const isOfPlan = remember(
     amounts.some((amount) => amount === readTierColumn(name)?.[1]),
 );
 
-/** Whether a column has numbers or days, which files write in different ways. */
+/** Whether a column has numbers or dates, whose notation varies between files. */
 export const isMeasured = (name: string): boolean =>
   [
     ...amounts,
@@ -111,7 +111,7 @@ export const isMeasured = (name: string): boolean =>
     'validTo',
   ].includes(name) || readTierColumn(name) !== undefined;
 
-/** Sorts the names of columns by what they contain besides the known ones. */
+/** Groups the column names that are not in `knownColumns` by what they contain. */
 export function sortColumns(header: readonly string[]) {
   const names = (prefix: string) =>
     header.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length));
@@ -127,12 +127,12 @@ export function sortColumns(header: readonly string[]) {
     /** From columns such as `document brochure` and `attribute hsaEligible`. */
     documents: names('document '),
     attributes: names('attribute '),
-    /** Columns that no plan has. */
+    /** Columns that match no property of a plan. */
     unknown: header.filter((name) => !isKnown(name)),
   };
 }
 
-/** Sorts names in the order of a list; those that it lacks come last, by their characters. */
+/** Sorts names in the given order. Other names come last, alphabetically. */
 export function sortLike(order: readonly string[], names: Iterable<string>): string[] {
   const rank = (name: string) => order.indexOf(name) + 1 || order.length + 1;
   return [...names].sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1));
@@ -165,7 +165,7 @@ export function readHeader(table: Table): (Header & { readonly names: readonly s
   const header = findHeader(table, (text) => usualColumns.has(squash(text)));
   if (header === undefined) return undefined;
   const names = header.texts.map(toColumnName).map((name, index) => {
-    // Outside of xlsx, a heading is only above the first column of its group.
+    // CSV files have no merged cells, so a heading appears only above the first column of its group.
     const heading = header.above.slice(0, index + 1).findLast((text) => text !== '') ?? '';
     return name === '' ? name : (usualColumns.get(squash(heading + name)) ?? name);
   });

@@ -53,7 +53,7 @@ export async function* groupRows(
   }
 }
 
-/** The plan to which rows without one belong. */
+/** The plan that rows without a plan ID belong to. */
 interface Current {
   readonly id: string;
   readonly plan: number;
@@ -148,7 +148,7 @@ class Grouping {
   }
 
   finish() {
-    // Rows may name a plan without its year.
+    // Merges rows without a year into the same plan's only year.
     const same = new Map<number, number>();
     for (const years of this.#plans.values()) {
       const [bare, [other, ...further]] = [years.get(''), [...years].filter(([year]) => year !== '')];

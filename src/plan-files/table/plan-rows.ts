@@ -57,12 +57,12 @@ function writeYesNo(value: boolean | undefined): string | undefined {
   return value ? 'yes' : 'no';
 }
 
-/** A text that no spreadsheet takes for a number, of which Excel would keep 15 digits. */
+/** Writes a revision as text, because Excel keeps only 15 digits of a number. */
 const writeRevision = (revision: number): string => `r${revision}`;
 
 export function readRevision(text: string): number | undefined {
   const revision = /^r\d+$/.test(text) ? Number(text.slice(1)) : undefined;
-  // Revisions are microseconds.
+  // Revisions are timestamps in microseconds, so a smaller number is not one.
   return revision !== undefined && revision > 1e15 && Number.isSafeInteger(revision) ? revision : undefined;
 }
 
@@ -81,7 +81,7 @@ function pick(members: object, names: readonly string[]): Cells {
   return Object.fromEntries(Object.entries(members).filter(([name]) => names.includes(name)));
 }
 
-/** Returns the cells with other names. */
+/** Returns the cells under other column names. */
 function rename(cells: Cells = {}, toName: (name: string) => string): Cells {
   return Object.fromEntries(Object.entries(cells).map(([name, cell]) => [toName(name), cell]));
 }

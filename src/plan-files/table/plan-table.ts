@@ -21,16 +21,16 @@ const maxXlsxRows = 1_048_576;
 interface Sheet {
   readonly name: string;
   readonly toRows: (plan: Plan, revision?: number) => readonly Cells[];
-  /** Those of all plans. */
+  /** The columns that any plan uses. */
   readonly columns: Set<string>;
   /** Every column that there may be, in the order of the header. */
   readonly order: readonly string[];
-  /** For columns that only other rows have a value in. */
+  /** The values for cells that a row leaves empty. */
   readonly defaults: Cells;
   rows: number;
 }
 
-/** Reads plans whose columns were added, each time from the beginning. */
+/** Reads the same plans as were passed to `add`, from the beginning on each call. */
 type ReadPlansAgain = () => AsyncIterable<PlanAtRevision> | Iterable<PlanAtRevision>;
 
 /**
@@ -98,7 +98,7 @@ export class PlanTable {
   async *toCsv(table: 'plans' | 'premiums', readPlans: ReadPlansAgain): AsyncGenerator<string> {
     const { columns, order, defaults, toRows } = table === 'plans' ? this.#plans : this.#premiums;
     const header = sortLike(order, columns);
-    // Without the mark, Excel reads UTF-8 as another encoding.
+    // Without the byte order mark, Excel reads UTF-8 as another encoding.
     yield `\uFEFF${toCsv(header)}`;
     for await (const { plan, revision } of readPlans()) {
       const rows = toRows(plan, revision).map((row) =>

@@ -31,7 +31,7 @@ export const premiumColumns: readonly string[] = [
   'revision',
 ];
 
-/** What a rate cell has instead of an amount. Arithmetic on the sheet would turn a blank cell into 0. */
+/** The words that a rate cell can have instead of an amount. A blank cell would become 0 in a spreadsheet formula. */
 export const rateWords = { none: 'no rate', unknown: 'unknown' } as const satisfies Partial<
   Record<Rate, string>
 >;

@@ -131,7 +131,7 @@ function toColumns(table: Table, { texts }: Header): ReadonlyMap<string, number>
   return columns.set(afterLastColumn, texts.length);
 }
 
-/** Stands for the first cell to the right of the header. */
+/** The column name for the first cell to the right of the header. */
 const afterLastColumn = '';
 
 function readPlanRates(id: string, planYear: string, rows: readonly [TableRow, ...TableRow[]]): TableRates {
@@ -147,7 +147,7 @@ function readPlanRates(id: string, planYear: string, rows: readonly [TableRow, .
     if (known === undefined) periods.set(key, { period, rows: [each] });
     else known.rows.push(each);
   }
-  // Rows for the same period are read as one, which names the cells that contradict each other.
+  // Rows for the same period are merged, and cells that contradict each other are reported.
   const stated = [...periods.values()].flatMap(({ period, rows: same }) => {
     const rates = readRates(new Row(same, report), period);
     return rates === undefined ? [] : [{ ...rates, place: same[0].place }];
@@ -247,7 +247,7 @@ function readAges(row: Row, list: string): RateList {
   return rates;
 }
 
-/** Returns undefined only for a blank cell. Any other one without an amount must not get a younger age's rate. */
+/** Returns undefined only for a blank cell. Any other cell without an amount must not inherit a younger age's rate. */
 function readRateCell(row: Row, column: string): Rate | undefined {
   const { kind, value } = row.cell(column, readRate);
   if (kind === 'placeholder')

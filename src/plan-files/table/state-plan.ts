@@ -5,7 +5,7 @@ import type { StatedPlan } from '../stated-plan.ts';
 import { readRevision, toFormerRows } from './plan-rows.ts';
 import { toTablePlan } from './table-plan.ts';
 
-/** States a plan by its rows in a plan table. A stored plan supplies the columns that the table lacks. */
+/** Builds a plan from its rows in a plan table. The stored plan supplies the columns that the table lacks. */
 export function statePlan(rows: readonly TableRow[], org: string): StatedPlan {
   const damaged: UnreadableCell[] = [];
   const row = new Row(rows, (cell) => damaged.push(cell));

@@ -35,10 +35,9 @@ interface BenefitRows {
 }
 
 /**
- * Converts the rows of a plan, of which each may have a benefit. Returns undefined for a plan that lacks a required
- * value.
+ * Converts a plan's rows, each of which may have a benefit. Returns undefined if a required value is missing.
  *
- * @param former the rows of the stored plan: they say what the others have no columns for
+ * @param former the stored plan's rows, which supply the columns that the table lacks
  */
 export function toTablePlan(
   allRows: readonly TableRow[],
@@ -50,12 +49,12 @@ export function toTablePlan(
   const saysPlan = rows.some(({ cells, columns }) =>
     [...columns].some(([name, at]) => isOfPlan(name) && textOf(cells[at]) !== ''),
   );
-  // If the row with the columns of the plan was deleted, the others say nothing about them.
+  // If the row with the plan-level values was deleted, the blank cells in the remaining rows must not clear them.
   const own = saysPlan || former.length === 0 ? rows : rows.map(withoutPlanColumns);
   const row = new Row(own, report, former);
   const columns = sortColumns([...new Set([...rows, ...former].flatMap((each) => [...each.columns.keys()]))]);
   const id = row.require('plan', readId);
-  // Other plans may have become the same.
+  // With an unreadable ID, these rows may belong to several plans.
   if (id === undefined) return undefined;
   const planYear = row.require('planYear', readYear);
   const planType = row.require('planType', readText);
@@ -123,9 +122,9 @@ function readBenefits(
   });
 }
 
-/** Whether a comma within a number has moved the cells behind it. Reports the row if so. */
+/** Whether a comma within a number has shifted the following cells. Reports the row if so. */
 function isShifted({ cells, columns, place }: TableRow, report: (cell: UnreadableCell) => void): boolean {
-  // Only in a text are cells separated by commas.
+  // Only CSV files have this problem.
   if (place.sheet !== undefined || place.row === 0) return false;
   const width = Math.max(...columns.values()) + 1;
   const benefit = textOf(cells[columns.get('benefit') ?? -1]);
@@ -143,7 +142,7 @@ const withoutPlanColumns = (row: TableRow): TableRow => ({
   columns: new Map([...row.columns].filter(([name]) => !isOfPlan(name))),
 });
 
-/** Rows with the same name speak of one benefit, unless their codes differ. */
+/** Rows with the same name are one benefit, unless their codes differ. */
 function groupBenefits(
   rows: readonly TableRow[],
   report: (cell: UnreadableCell) => void,
@@ -170,7 +169,7 @@ function groupBenefits(
   return [...byName.values()].flat();
 }
 
-/** @param former what is stored, whose words stay if the price is the same */
+/** @param former the stored row, whose wording is kept if the price is the same */
 function readBenefit(row: Row, former: Row, code: string, tiers: readonly string[]): BenefitDraft[] {
   const covered = row.require('covered', readCovered, 'service');
   if (covered === undefined) return [];
@@ -208,7 +207,7 @@ function readBenefit(row: Row, former: Row, code: string, tiers: readonly string
 function readTier(row: Row, former: Row, toColumn: (member: string) => string): Price | undefined {
   const columns = { copay: toColumn('copay'), coinsurance: toColumn('coinsurance') };
   const before = former.price(columns);
-  // A stored text may be unreadable, too.
+  // Unchanged cells keep the stored price without parsing, because its text may be unreadable.
   if (
     before !== undefined &&
     Object.values(columns).every((column) => row.text(column) === former.text(column))

@@ -1,4 +1,4 @@
-/** The variants of a plan have the same rates, so what a table says about variant 01 holds for all of them. */
+/** A plan's variants share their rates, so a table's rates for variant 01 apply to all of them. */
 
 import type { RatedPlan } from '../../plan/document/merge-rates.ts';
 import { areSameRates } from '../../plan/document/stated-rates.ts';
@@ -52,7 +52,7 @@ function shareNew(first: TableRates, siblings: readonly Sibling[]): TableRates[]
   if (first.revision !== undefined) return [];
   const rivals = siblings.flatMap(({ rates }) => (rates !== undefined && differs(rates, first) ? rates : []));
   if (rivals.length > 0) return refuse(first, rivals);
-  // Variant 01 names the cells that cannot be used.
+  // Unusable cells are reported once, for variant 01.
   const change: ChangeRates = (plan, rules) => ({ ...first.change(plan, rules), cells: [] });
   return siblings.map(({ id, rates }) => rates ?? { ...first, id, change, isOptional: true });
 }
@@ -107,7 +107,7 @@ function differs(a: TableRates, b: TableRates): boolean {
   return !areSameRates(applyTo(plan, a).premiums, applyTo(plan, b).premiums);
 }
 
-/** Uses none of the rows that contradict each other. */
+/** Rejects all rows that contradict each other. */
 function refuse(first: TableRates, rivals: readonly TableRates[]): TableRates[] {
   return [...rivals, first].map((rates) => {
     const other = rates === first ? (rivals[0] ?? first) : first;

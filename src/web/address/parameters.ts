@@ -3,7 +3,7 @@
 export interface Parameter {
   /** Whether links, the address bar and so the browser's history may have it. Otherwise it stays in the tab. */
   readonly isPublic?: true;
-  /** Whether it says who shops, or where. It carries over to a new search, and New quote erases it. */
+  /** Whether it describes the household or its location. It carries over to a new search, and New quote erases it. */
   readonly isHousehold?: true;
 }
 
@@ -12,7 +12,7 @@ const household = { isPublic: true, isHousehold: true } as const;
 const choice = { isPublic: true } as const;
 
 export const parameters = {
-  // The shopper: `shopper.ts` has the form of the values.
+  // The shopper. `shopper.ts` defines the format of the values.
   income: personal,
   previousIncome: personal,
   earnedIncome: personal,

@@ -2,7 +2,7 @@
 import { withoutVariant } from '../../plan/id.ts';
 import { type Name, type Parameter, parameters } from './parameters.ts';
 
-/** As text, it includes what is private. Only `toHref` makes a link of it. */
+/** Its string form includes private parameters, so make links only with `toHref`. */
 export interface Query extends Iterable<[string, string]> {
   get(name: Name): string | null;
   getAll(name: Name): string[];
@@ -52,18 +52,21 @@ export const keepPublic = (entries: Entries): Query => keep(entries, ({ isPublic
 /** Returns what a new quote keeps. */
 export const keepLanguage = (query: Query): Query => keep(query, (_, name) => name === 'lang');
 
-/** Variants 02 to 06 tell an income band or tribal membership. */
-const tellingVariant = /-0[2-6](?=:\d{4}$)/;
+/** Variants 02 to 06 reveal an income band or tribal membership. */
+const revealingVariant = /-0[2-6](?=:\d{4}$)/;
 
 /** Returns the ID under which a shopper's plan may be in a link: that of the on-exchange variant. */
-export const hideVariant = (objectId: string): string => objectId.replace(tellingVariant, '-01');
+export const hideVariant = (objectId: string): string => objectId.replace(revealingVariant, '-01');
 
 function toPublicValue(query: Query, name: string, value: string): string {
-  if (name === 'currentPlan') return tellingVariant.test(value) ? withoutVariant(value) : value;
+  if (name === 'currentPlan') return revealingVariant.test(value) ? withoutVariant(value) : value;
   return (name === 'plan' || name === 'compare') && isQuoted(query) ? hideVariant(value) : value;
 }
 
-/** Separates what may be in a link from what must not. A plan ID with a telling variant is in both, in two forms. */
+/**
+ * Separates the parameters that may be in a link from the private ones. A plan ID with a revealing variant is in both,
+ * masked in the first.
+ */
 export function split(query: Query): { readonly shown: Query; readonly hidden: Query } {
   const shown = keepPublic([...query].map(([name, value]) => [name, toPublicValue(query, name, value)]));
   const hidden = keep(

@@ -1,13 +1,13 @@
 import { keepPublic, parseQuery, type Query } from './query.ts';
 
-/** What only the search of all plans can answer. */
+/** Parameters that only the search of all plans supports. */
 const searchOnly = ['serviceName', 'serviceCopayMax', 'serviceDeductibleMax', 'variant', 'cursor'];
-/** What the finder can answer, too, once it has a place. */
+/** Parameters that the finder also supports, once it has a place. */
 const filters = ['service', 'state', 'issuer', 'metalLevel', 'attribute', 'premiumMax'];
 
 /**
- * Earlier versions had a single list, and people have saved its addresses. Returns today's parameters for one of them:
- * those of the finder if it can answer, or else those of the search. Today's addresses stay as they are.
+ * Converts a bookmarked address from versions with a single list: to the finder's parameters if it supports them, or else
+ * to those of the search. Current addresses stay as they are.
  */
 export function upgradeLink(search: string): URLSearchParams {
   const query = new URLSearchParams(search);
@@ -32,8 +32,8 @@ export function upgradeLink(search: string): URLSearchParams {
 /** Returns the state that an address asks for. Released versions had it after `?`, which servers see. */
 export function readOpenedLink(search: string, hash: string): Query {
   const [old, fragment] = [upgradeLink(search), new URLSearchParams(hash.slice(1))];
-  // An identity provider's answer that nobody waits for.
+  // Ignores a stray response from an identity provider.
   if (old.has('id_token') || fragment.has('id_token')) return parseQuery();
-  // A private parameter that a server has seen is not used, so that nobody makes such links.
+  // Ignores private parameters after `?`, which servers see, so that nobody builds such links.
   return parseQuery(`${keepPublic(old)}&${fragment}`);
 }

@@ -1,4 +1,4 @@
-/** Says a shopper in the API's terms, for the finder and for saved clients alike. */
+/** Converts a shopper into a quote request, for both the finder and saved clients. */
 import type { QuotePerson } from '../../plan/types.ts';
 import type { Query } from './query.ts';
 import { hasCare, readShopper, type ShopperPerson } from './shopper.ts';

@@ -1,4 +1,4 @@
-/** Who shops for a plan, as the parameters of the page have it. `parameters.ts` says which are public. */
+/** Reads and writes the shopper in the page's parameters. `parameters.ts` says which are public. */
 
 import { careYearLabels } from '../../plan/care/care-years.ts';
 import type { Day } from '../../plan/enrollment/periods.ts';
@@ -34,12 +34,12 @@ export interface ShopperPerson extends Readonly<Partial<Record<Flag, boolean>>> 
 export interface Shopper {
   readonly people: readonly ShopperPerson[];
   readonly income: number | undefined;
-  /** In the year of their current plan, if it was another. */
+  /** The income in the year of their current plan, if it differed. */
   readonly previousIncome: number | undefined;
   /** If the income has changed, `income` was calculated from these two. */
   readonly earnedIncome?: number | undefined;
   readonly monthlyIncome?: number | undefined;
-  /** An income that looks like a month's, and that they said is the year's. */
+  /** An income that looks monthly, but that they have confirmed is yearly. */
   readonly confirmedIncome?: number | undefined;
   readonly jobOffer?: QuoteRequest['jobOffer'] | undefined;
   /** The first day of coverage, if they chose one. */
@@ -108,7 +108,7 @@ export function readShopper(query: Query): Shopper {
   };
 }
 
-/** What was earned before an income changed says nothing about a later year, which has twelve of the new months. */
+/** Returns the income for a later year: 12 times the current monthly income. Earnings before the change no longer count. */
 export function toLaterIncome(query: Query): Changes {
   const { monthlyIncome } = readShopper(query);
   if (monthlyIncome === undefined) return {};
@@ -159,7 +159,7 @@ function readDrugs(query: Query, index: number): Prescription[] {
 
 function writeCare(care: ShopperPerson['care']): string {
   if (typeof care === 'string') return care;
-  // An empty value would be left out, and move the care of the others.
+  // Never empty: an empty value would be dropped, which would shift the other people's care.
   return care.map(({ service, count, price, days }) => [service, count, price, days].join('_')).join() || ',';
 }
 

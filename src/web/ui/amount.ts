@@ -1,7 +1,7 @@
 /** Dollars as people type them. Much of Latin America writes 38.000,50, and the United States 38,000.50. */
 import { t } from '../messages/language.ts';
 
-/** `38,00` may lack a digit, so a comma starts the cents only after four digits. */
+/** `38,00` may be a typo for `38,000`, so a comma starts the cents only after four digits. */
 const forms = [
   String.raw`[1-9]\d{0,2}([, ]\d{3}){1,2}(\.\d\d)?`,
   String.raw`[1-9]\d{0,2}([. ]\d{3}){1,2}(,\d\d)?`,
@@ -17,7 +17,7 @@ export function readAmount(text: string): number | undefined {
   return Number(amount?.replace(/[., ](?=\d{3})/g, '').replace(',', '.'));
 }
 
-/** For every field of dollars. One of the type `number` would read 1.200 as $1.20. */
+/** The attributes of every dollar field. An input of the type `number` would read 1.200 as $1.20. */
 export const toAmountAttributes = () =>
   ({
     inputMode: 'decimal',

@@ -6,7 +6,7 @@ export interface Headline {
   readonly text?: string | undefined;
 }
 
-/** Continues the header with a view's conclusion. A `.card` or an `.overlap` right after it reaches into it. */
+/** The banner below the header, with a view's headline. A `.card` or an `.overlap` right after it overlaps its bottom edge. */
 export function Band(
   props: Headline & {
     /** Goes above the title. */

@@ -23,7 +23,7 @@ export function CompareBox(props: {
         aria-label={`${t('Compare')} ${props.name}`}
         checked={isChecked}
         disabled={ids.length >= maxCompared && !isChecked}
-        // A row keeps its query while the next plans are loading.
+        // Reads the current query, because a row keeps its old one while the next plans load.
         onChange={() => navigate(toHref({ compare: toggle(readQuery().getAll('compare'), props.id) }))}
       />
       {props.children}
@@ -31,7 +31,7 @@ export function CompareBox(props: {
   );
 }
 
-/** Next to a checked box, so that the keyboard need not pass the rest of the list. */
+/** Shown next to a checked box, so that keyboard users need not tab through the rest of the list. */
 export function CompareLink({ query }: { readonly query: Query }) {
   const ids = query.getAll('compare');
   return <Link to={{ view: 'compare', plan: ids }}>{t('Compare these {count}', { count: ids.length })}</Link>;

@@ -1,4 +1,4 @@
-/** The one picture of what a year costs. All bars on a screen start at $0 and share a scale. */
+/** The bar that shows what a year costs. All bars on a screen start at $0 and share a scale. */
 
 import { toDollars } from '../../plan/care/cost-sharing.ts';
 import { toYearCosts, type YearCosts } from '../../plan/expected/year-costs.ts';
@@ -7,7 +7,7 @@ import { t } from '../messages/language.ts';
 import { Amounts } from './band.tsx';
 import { describePeriod } from './period.ts';
 
-/** Returns the amount at the right end of these plans' bars. Its half is round, too. */
+/** Returns the end of the scale for these plans' bars. Its midpoint is a round number, too. */
 export function toScale(items: readonly QuoteItem[]): number {
   const most = Math.max(1_000, ...items.map((item) => toYearCosts(item)?.worstCase ?? 0));
   const step = most > 40_000 ? 10_000 : most > 4_000 ? 2_000 : 1_000;
@@ -32,7 +32,7 @@ const marks = (
   </span>
 );
 
-/** Its labels are its text equivalent. A slim one shows two of them. */
+/** Its labels are its text alternative. A slim bar shows only two of them. */
 export function CostBar(props: {
   readonly of: YearCosts;
   readonly scale: number;

@@ -43,7 +43,7 @@ interface Control {
   readonly name: Name;
 }
 
-export function Tick(
+export function FilterCheckbox(
   props: Control & { readonly value: string; readonly text: string; readonly count?: number },
 ) {
   const { query, name, value, text, count } = props;
@@ -74,7 +74,7 @@ export function Choices(
 ) {
   const { query, name, counts = [], toName = String } = props;
   const missing = query.getAll(name).filter((value) => counts.every((each) => each.value !== value));
-  // Not by count, which would move a box when it is checked.
+  // Not sorted by count, which would move a box when it is checked.
   const values = [...counts, ...missing.map((value) => ({ value, count: 0 }))].toSorted(
     (a, b) => levels.indexOf(a.value) - levels.indexOf(b.value) || a.value.localeCompare(b.value),
   );
@@ -84,7 +84,14 @@ export function Choices(
       <legend>{props.title}</legend>
       <ul>
         {values.map(({ value, count }) => (
-          <Tick key={value} query={query} name={name} value={value} text={toName(value)} count={count} />
+          <FilterCheckbox
+            key={value}
+            query={query}
+            name={name}
+            value={value}
+            text={toName(value)}
+            count={count}
+          />
         ))}
       </ul>
     </fieldset>

@@ -73,7 +73,7 @@ export const toPriceTerm = (price: { readonly coinsurance?: number | undefined }
 let explain = (_names: readonly TermName[]): void => {};
 
 interface Reach {
-  /** Leaves the term to taps. In a long list, the keyboard gets one `GlossaryButton` instead of a stop at every term. */
+  /** Takes the term out of the tab order. In a long list, keyboard users get one `GlossaryButton` instead. */
   readonly isInList?: boolean | undefined;
 }
 

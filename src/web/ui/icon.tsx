@@ -14,7 +14,7 @@ const paths = {
 
 export type IconName = keyof typeof paths;
 
-/** Only decorates: the text next to it must say the same. */
+/** Decorative only: the text next to it must say the same. */
 export function Icon({ of: name }: { readonly of: IconName }) {
   return (
     <svg class="icon" viewBox="0 0 20 20" aria-hidden="true">

@@ -1,4 +1,4 @@
-/** The months that a quote's amounts are for, in words. An individual plan ends on December 31. */
+/** Describes the months that a quote's amounts cover. An individual plan ends on December 31. */
 import { toMonthName } from '../../lib/days.ts';
 import { say, t } from '../messages/language.ts';
 

@@ -28,7 +28,7 @@ export function PlanRow(props: {
   readonly isBeforeCredit?: boolean;
   /** Gives the premium to the cent. */
   readonly isExact?: boolean;
-  /** Names the row for `navigation/place.ts`. */
+  /** The row's key for `navigation/place.ts`. */
   readonly place?: string;
   /** Goes below the price. */
   readonly action?: ComponentChildren;
@@ -113,7 +113,7 @@ function Facts({ item }: { readonly item: QuoteItem }) {
   );
 }
 
-/** A family may have only an amount for each person. */
+/** For a family, a plan may state only a per-person amount. */
 function describeDeductible({ deductible, deductiblePerPerson }: QuoteItem): string {
   if (deductible !== undefined) return t('{amount} deductible', { amount: toDollars(deductible) });
   return deductiblePerPerson === undefined
@@ -121,7 +121,7 @@ function describeDeductible({ deductible, deductiblePerPerson }: QuoteItem): str
     : t('{amount} deductible per person', { amount: toDollars(deductiblePerPerson) });
 }
 
-/** Continues the words for the deductible. */
+/** Returns the text that follows the deductible. */
 function describeVisit(price: Price, item: QuoteItem): string {
   if (price.deductibleApplies === 'first' && (item.deductible ?? item.deductiblePerPerson))
     return `, ${t('also for doctor visits')}`;

@@ -15,7 +15,7 @@ interface Props {
   readonly label: string;
   /** The text of the button that closes it. */
   readonly done?: string;
-  /** Whether closing it is the next step, rather than something in it. */
+  /** Whether the close button is the primary action. */
   readonly isDoneNext?: boolean;
   readonly children: ComponentChildren;
 }
@@ -40,7 +40,7 @@ export function Sheet({ id, label, done = t('Close'), isDoneNext, children }: Pr
       onClick={(event) => event.target === event.currentTarget && closeSheet(event)}
     >
       <div class={id}>
-        {/* A sheet is read from its top, and no keyboard may cover it. */}
+        {/* Focuses the heading rather than a field, so that the sheet opens at its top and without the on-screen keyboard. */}
         <h2 tabIndex={-1} autofocus>
           {label}
         </h2>

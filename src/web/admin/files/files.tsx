@@ -10,13 +10,14 @@ import { listFilters, readSearch, readWords } from '../search/search.ts';
 import { Review } from './review.tsx';
 import { check, download, type FilesState, isSaving, useFiles } from './session.ts';
 
-/** Shows what files would change, and applies it. Puts lists into workbooks that can come back the same way. */
+/** Previews and applies an import, and exports lists as workbooks that can be imported again. */
 export function Files({ query }: { readonly query: Query }) {
   const state = useFiles();
   useTitle('Files');
   const [isOver, setOver] = useState(false);
   useEffect(() => {
-    // Anywhere on the page: a browser opens a file that misses its place, and leaves the page.
+    // Accepts drops anywhere on the page. Otherwise, the browser would open a file dropped beside the target, and leave the
+    // page.
     window.ondragover = (event) => {
       event.preventDefault();
       setOver(true);
@@ -101,7 +102,7 @@ function toStatus({ doing, progress = 0, checked, saved, error }: FilesState): s
   if (saved === undefined) return `Unchanged: ${count(checked.unchanged, 'plan')}.`;
   const refused =
     saved.refused.length > 0 ? `Not saved: ${count(saved.refused.length, 'plan')} (see below). ` : '';
-  // Without an answer, some may be saved all the same.
+  // After an error, some of the remaining plans may have been saved anyway.
   const most = error === undefined ? '' : 'at most ';
   if (saved.left > 0) return `${refused}Remaining: ${most}${count(saved.left, 'plan')}.`;
   return refused + (saved.isComplete ? 'All done.' : 'The market is not declared yet.');
@@ -131,7 +132,7 @@ function Failure({ state: { error, isSignedOut, saved } }: { readonly state: Fil
   );
 }
 
-/** The list, comparison or plan from which people have come here, as a workbook. */
+/** Offers the list, comparison or plan that the user came from as a workbook. */
 function Download({ query, state }: { readonly query: Query; readonly state: FilesState }) {
   const { place } = useHousehold(query);
   const filters = listFilters(query, readWords(query)).map(({ text }) => text);

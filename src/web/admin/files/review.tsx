@@ -28,7 +28,7 @@ export function Review({ checked, state }: { readonly checked: Checked; readonly
           <Long of={written}>{(plan) => <PlanChanges key={plan.objectId} plan={plan} />}</Long>
         </section>
         <div>
-          {noted.length > 0 && <Noted plans={noted} state={state} />}
+          {noted.length > 0 && <NotApplied plans={noted} state={state} />}
           {cells.length > 0 && (
             <section class="card part side note" aria-labelledby="cells">
               <h2 id="cells">{count(cells.length, 'cell')} could not be used</h2>
@@ -92,8 +92,14 @@ function PlanChanges({ plan: { objectId, name, kind, changes } }: { readonly pla
   );
 }
 
-/** What is not as the file says. People may decide otherwise, and then see again what would change. */
-function Noted({ plans, state }: { readonly plans: readonly CheckedPlan[]; readonly state: FilesState }) {
+/** Lists what will not be applied. The user can choose other rules and preview again. */
+function NotApplied({
+  plans,
+  state,
+}: {
+  readonly plans: readonly CheckedPlan[];
+  readonly state: FilesState;
+}) {
   const remedies = new Set(plans.flatMap(({ notes }) => notes.map(({ remedy }) => remedy)));
   return (
     <section class="card part side" aria-labelledby="kept">
@@ -141,7 +147,7 @@ function Refusal({ text, state }: { readonly text: string; readonly state: Files
   );
 }
 
-/** They do not stop the import. */
+/** Differences from the landscape file, which do not stop the import. */
 function Differences({ of }: { readonly of: Checked['differences'] }) {
   return (
     <section class="card part side note" aria-labelledby="differences">
@@ -224,7 +230,7 @@ function Apply({ state, writes }: { readonly state: FilesState; readonly writes:
               {isStarted ? 'Continue' : writes === 0 ? 'Apply' : `Apply to ${count(writes, 'plan')}`}
             </button>
           )}
-          {/* What is in doubt could not be undone. */}
+          {/* No Undo after an error, because it is then unknown which plans were saved. */}
           {isStarted && !isUndone && (saved.saved > 0 || writes === 0) && error === undefined && (
             <button type="button" class="push" disabled={doing !== undefined} onClick={once(undo)}>
               Undo

@@ -5,9 +5,14 @@ import type { Saved } from '../../ui/worker/writes.ts';
 
 type Rules = Omit<Parameters<Tasks['check']>[0], 'files'>;
 
-const cautious: Rules = { overwrites: false, removesMissing: false, isExtract: false, isConfirmed: false };
+const defaultRules: Rules = {
+  overwrites: false,
+  removesMissing: false,
+  isExtract: false,
+  isConfirmed: false,
+};
 
-/** How far the files are. It belongs to the page, not to a view, so nothing is lost when people look at another one. */
+/** The progress of an import. It belongs to the page rather than a view, so it survives navigation. */
 export interface FilesState {
   readonly files: readonly File[];
   readonly rules: Rules;
@@ -23,7 +28,7 @@ export interface FilesState {
 }
 
 const changed = new EventTarget();
-let state: FilesState = { files: [], rules: cautious };
+let state: FilesState = { files: [], rules: defaultRules };
 let worker: Worker | undefined;
 
 function update(next: FilesState): void {
@@ -57,7 +62,7 @@ function run<Name extends keyof Tasks>(
   toState: (result: ReturnType<Tasks[Name]>) => Partial<FilesState>,
 ): void {
   if (isSaving()) return;
-  // What was being read is no longer wanted.
+  // Cancels a check that is still running.
   if (state.doing !== undefined) end();
   worker ??= startWorker();
   update({ ...state, doing: name, progress: 0, error: undefined, isSignedOut: false });
@@ -82,8 +87,8 @@ function end(): void {
   worker = undefined;
 }
 
-/** Says what files would change. Files that are being saved come first. */
-export function check(files: readonly File[], rules = cautious): void {
+/** Previews what files would change. Does nothing while a save is running. */
+export function check(files: readonly File[], rules = defaultRules): void {
   if (files.length === 0 || isSaving()) return;
   end();
   update({ files, rules });

@@ -4,7 +4,7 @@ import { Link, Loaded, toTime, useTitle } from '../../ui/parts.tsx';
 
 const refreshMs = 2_000;
 
-/** For operators: what is on its way to the index, and why it waits. Needs the scope `plans:admin`. */
+/** Shows operators what is waiting to be indexed, and why. Needs the scope `plans:admin`. */
 export function Operate() {
   useTitle('Operations');
   const pipeline = useLoaded((signal) => take(client.GET('/v1/pipeline', { signal })), '', refreshMs);

@@ -12,7 +12,7 @@ interface Way {
   readonly without: Changes;
 }
 
-/** Says which filter leaves no plan, and what there is without it. */
+/** Says which filters cause an empty result, and how many plans there are without them. */
 export function Empty(props: {
   readonly query: Query;
   readonly filters: readonly Filter[];
@@ -34,7 +34,7 @@ export function Empty(props: {
   const together = {
     name: '',
     text: hopeless.map(({ text }) => text).join(' and '),
-    // Of a group of ticks, all.
+    // Clears all values of a group of checkboxes.
     without: Object.assign(
       {},
       ...hopeless.map(({ name, without }) => ({ ...without, [name]: '' })),

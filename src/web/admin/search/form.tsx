@@ -7,7 +7,7 @@ import { navigate, toHref } from '../../navigation/location.ts';
 import { Field } from '../../ui/field.tsx';
 import { readWords } from './search.ts';
 
-/** Returns what somebody may mean: services, the important ones first, and plans. */
+/** Returns suggestions for a text: services, the important ones first, and plans. */
 export async function findMeant(prefix: string, signal?: AbortSignal) {
   const query = { prefix, include: ['meant' as const] };
   const options = { params: { query }, ...(signal && { signal }) };

@@ -10,7 +10,7 @@ import { CompareBox } from '../../ui/compared.tsx';
 import { Link, Metal } from '../../ui/parts.tsx';
 import { hasService, readWords } from './search.ts';
 
-/** Those who may write open a plan as a sheet. */
+/** Users who can write open a plan in the sheet. */
 export const toPlan = (plan: string): Changes => ({ view: mayHave('plans:write') ? 'sheet' : '', plan });
 
 export const NewPlanLink = () =>
@@ -22,7 +22,7 @@ export const NewPlanLink = () =>
 
 /** A page of the search of all plans. */
 export function Plans(props: {
-  /** The search that has found the items. */
+  /** The query that produced `items`. */
   readonly shown: Query;
   readonly query: Query;
   readonly items: readonly PlanSummary[];

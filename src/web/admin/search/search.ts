@@ -6,7 +6,7 @@ import { toStateName } from '../../ui/state-name.ts';
 /** The service whose price somebody asks for: by its code, or by words in its name. */
 export const hasService = (query: Query): boolean => query.has('service') || query.has('serviceName');
 
-/** Returns what the search box has. */
+/** Returns the text of the search box. */
 export const readWords = (query: Query): string => query.get('q') ?? query.get('serviceName') ?? '';
 
 /** Returns how a list can be sorted, the default first. */
@@ -50,7 +50,7 @@ export function readSearch(query: Query) {
 export interface Filter {
   readonly name: string;
   readonly text: string;
-  /** What the address has without it. */
+  /** The changes that remove this filter. */
   readonly without: Changes;
 }
 

@@ -6,7 +6,7 @@ import { useHousehold } from '../../household.ts';
 import { navigate, toHref } from '../../navigation/location.ts';
 import { Compared } from '../../ui/compared.tsx';
 import { DownloadButton } from '../../ui/download.tsx';
-import { Amount, Choices, FilterSheet, SortBy, Tick } from '../../ui/filters.tsx';
+import { Amount, Choices, FilterCheckbox, FilterSheet, SortBy } from '../../ui/filters.tsx';
 import { Link, Loaded, useTitle } from '../../ui/parts.tsx';
 import { openSheet } from '../../ui/sheet.tsx';
 import { toStateName } from '../../ui/state-name.ts';
@@ -20,16 +20,16 @@ const limit = 20;
 const maxValues = 12;
 const facets = ['planYear', 'metalLevel', 'issuer', 'state'] as const;
 
-/** Searches all stored plans by service, name and properties. Premiums depend on a household, and are the finder's. */
+/** Searches all stored plans by service, name and properties. Premiums depend on a household, so only the finder shows them. */
 export function SearchView({ query }: { readonly query: Query }) {
   const compare = query.getAll('compare');
   const found = useLoaded((signal) => search(query, signal), toHref({ compare: '' }, query));
-  // The search whose list is shown, until there is that of the address.
+  // While new results load, the previous query still describes the list.
   const shown = found.value?.query ?? query;
   const [failure, setFailure] = useState<{ readonly error: string; readonly href: string }>();
   useLayoutEffect(() => {
     if (found.error === undefined || found.value === undefined) return;
-    // The address and all filters show the search whose list is still there.
+    // After a failure, resets the address and the filters to the query whose results are still shown.
     setFailure({ error: found.error, href: toHref({}, query) });
     navigate(toHref({ compare }, found.value.query), 'replaceState');
   }, [found.error]);
@@ -74,7 +74,7 @@ export function SearchView({ query }: { readonly query: Query }) {
               <MoreFilters query={query} />
             </FilterSheet>
             <section aria-labelledby="count">
-              <Reading query={query} />
+              <Interpretation query={query} />
               {total === 0 ? (
                 <Empty query={query} filters={filters} place={place} unmatched={unmatched} />
               ) : (
@@ -135,15 +135,15 @@ function MoreFilters({ query }: { readonly query: Query }) {
     <fieldset>
       <legend>More</legend>
       <ul>
-        <Tick query={query} name="attribute" value="hsaEligible:Yes" text="HSA-eligible" />
-        <Tick
+        <FilterCheckbox query={query} name="attribute" value="hsaEligible:Yes" text="HSA-eligible" />
+        <FilterCheckbox
           query={query}
           name="variant"
           value="all"
           text="Include cost-sharing reductions and off-exchange variants"
         />
         {service !== '' && (
-          <Tick
+          <FilterCheckbox
             query={query}
             name="serviceDeductibleMax"
             value="0"
@@ -165,7 +165,7 @@ async function search(query: Query, signal: AbortSignal) {
   const request = { ...parameters, limit, ...(cursor !== undefined && { cursor }) };
   const options = { include: ['plan' as const, 'total' as const], facets: [...facets] };
   const list = (own: object) => listPlans({ ...request, ...options, ...own }, signal);
-  // Further ticks widen a group, so its numbers are those without them.
+  // Checking more boxes in a group widens the search, so a group's counts ignore its own filter.
   const widened = facets.filter((name) => query.has(name));
   const [page, ...others] = await Promise.all([
     list({}),
@@ -176,8 +176,8 @@ async function search(query: Query, signal: AbortSignal) {
   return { query, items, total, unmatched, next, counts };
 }
 
-/** Says which service a text with a typing error or an abbreviation was taken for, and what else it may mean. */
-function Reading({ query }: { readonly query: Query }) {
+/** Says which service a misspelled or abbreviated text was matched to, and offers the alternatives. */
+function Interpretation({ query }: { readonly query: Query }) {
   const typed = query.get('typed') ?? '';
   const meant = useLoaded(async (signal) => (typed === '' ? undefined : findMeant(typed, signal)), typed);
   if (typed === '') return null;

@@ -8,7 +8,7 @@ export const benchmarkAge = 21;
 
 type Effect = 'rises' | 'falls' | 'unknown';
 
-/** The part of each area's first rate that counts, in cents. */
+/** Returns the EHB share of the plan's earliest rate in a county, in cents. */
 function findCounted({ premiums = [], ehbShare }: Plan, county: string): number | undefined {
   const [first] = premiums
     .filter(({ counties = [], zipCodes = {} }) => counties.includes(county) || county in zipCodes)
@@ -17,7 +17,7 @@ function findCounted({ premiums = [], ehbShare }: Plan, county: string): number 
   return rate === undefined || ehbShare === undefined ? undefined : takeShare(toCents(rate), ehbShare);
 }
 
-/** The second-lowest premium moves if the plan has it, or passes it. */
+/** The benchmark moves if this plan is the benchmark, or its premium crosses it. */
 function findEffect(from: number, to: number, benchmark: number): Effect | undefined {
   if (to < from && from >= benchmark && to < benchmark) return 'falls';
   return to > from && from <= benchmark && to > benchmark ? 'rises' : undefined;

@@ -1,4 +1,4 @@
-/** Which documents are one plan, and which of them are edited together. */
+/** Groups a plan's variants into the columns of the sheet. */
 import { groupBy } from '../../../lib/group-by.ts';
 import { findVariantInId, variantLabels } from '../../../plan/id.ts';
 import { findKind } from '../../../plan/kind.ts';
@@ -6,7 +6,7 @@ import type { Plan } from '../../../plan/types.ts';
 import { listCostFields } from './cost-fields.ts';
 import { type Field, isSame } from './field.ts';
 
-/** Variants that show one value, and get one edit. */
+/** Variants that share a column: they show one value, and are edited together. */
 export interface Column {
   readonly title: string;
   readonly objectIds: readonly string[];

@@ -6,7 +6,7 @@ import { present } from '../../../plan/document/make.ts';
 import { findCopayAfter, findHighestCopay } from '../../../plan/document/merge.ts';
 import type { Benefit, Plan } from '../../../plan/types.ts';
 import { readAmount } from '../../../sheets/cells.ts';
-import { type Field, type Reading, toParse, uniqueFields, withMember } from './field.ts';
+import { type Field, type Reading, toParse, uniqueFields, withProperty } from './field.ts';
 
 export interface CostField<Value = unknown> extends Field<Value> {
   /** Whether it is shown only on request. */
@@ -39,7 +39,7 @@ type AmountName = keyof typeof amountNames;
 const usualAmounts = ['deductible', 'familyDeductible', 'outOfPocketLimit', 'familyOutOfPocketLimit'];
 
 function listAmountFields(plans: readonly Plan[]): CostField<number>[] {
-  // A copay that follows the benefits is not typed.
+  // The plan-level copay is not editable if it is derived from the benefits.
   const isDerived = plans.every(
     (plan) => plan.benefits && plan.planCostShares.copay === findHighestCopay(plan),
   );
@@ -50,19 +50,19 @@ function listAmountFields(plans: readonly Plan[]): CostField<number>[] {
     name: amountNames[name],
     isMinor: !usualAmounts.includes(name) && plans.every((plan) => plan.planCostShares[name] === undefined),
     read: (plan) => plan.planCostShares[name],
-    write: (plan, value) => ({ ...plan, planCostShares: withMember(plan.planCostShares, name, value) }),
+    write: (plan, value) => ({ ...plan, planCostShares: withProperty(plan.planCostShares, name, value) }),
     show: toMoney,
     parse: parseDollars(name === 'deductible' || name === 'copay'),
   }));
 }
 
-/** Variants name their objects after themselves, so only the ending, such as `:physical`, is common to them. */
+/** An object's ID starts with its variant's ID, so variants share only the ending, such as `:physical`. */
 export const toCommonId = (plan: Plan, objectId: string): string =>
   objectId.startsWith(`${plan.objectId}:`) ? objectId.slice(plan.objectId.length) : objectId;
 
 const toOwnId = (plan: Plan, id: string): string => (id.startsWith(':') ? plan.objectId + id : id);
 
-/** The filed text counts only where it is all that there is. */
+/** Uses the filed text only if there is neither a copay nor coinsurance. */
 function toCellPrice({ covered = true, copay, coinsurance, per, deductibleApplies, text }: Price): Price {
   if (!covered) return { covered };
   if (copay === undefined && coinsurance === undefined) return present({ covered, text });
@@ -70,7 +70,7 @@ function toCellPrice({ covered = true, copay, coinsurance, per, deductibleApplie
 }
 
 function parseCellPrice(text: string, stored: Price | undefined): Reading<Price> {
-  // As in the copay column of a file.
+  // For a copay, a bare number means dollars, as in a file's copay column.
   const isCopay = stored?.copay !== undefined && stored.coinsurance === undefined;
   const price = parsePrice(text) ?? (isCopay ? parsePrice(`$${text}`) : undefined);
   return price === undefined

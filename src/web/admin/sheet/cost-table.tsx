@@ -15,7 +15,7 @@ import { isAboutField } from './findings.ts';
 export function CostTable({ editor }: { readonly editor: Editor }) {
   const { plans, columns, costFields, findings } = editor;
   const [showsAll, setShowsAll] = useState(false);
-  // A row stays once it is shown, also when its finding is mended.
+  // A row stays visible once shown, even after its finding is fixed.
   const [shown] = useState(new Set<string>());
   for (const field of costFields)
     if (

@@ -2,7 +2,7 @@
 import { toState } from '../../../plan/states.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { readAddress, readDay, readShare, readYesNo } from '../../../sheets/cells.ts';
-import { type Field, toParse, withMember } from './field.ts';
+import { type Field, toParse, withProperty } from './field.ts';
 
 type Parse = Field['parse'];
 
@@ -13,7 +13,7 @@ const own = (member: keyof Plan, name: string, parse: Parse, show: Field['show']
   key: `/${member}`,
   name,
   read: (plan) => plan[member],
-  write: (plan, value) => withMember(plan, member, value),
+  write: (plan, value) => withProperty(plan, member, value),
   show,
   parse,
 });
@@ -30,8 +30,8 @@ function entry(
     name,
     read: (plan) => new Map(Object.entries(plan[member] ?? {})).get(key),
     write(plan, value) {
-      const entries = withMember(plan[member] ?? {}, key, value);
-      return withMember(plan, member, Object.keys(entries).length === 0 ? undefined : entries);
+      const entries = withProperty(plan[member] ?? {}, key, value);
+      return withProperty(plan, member, Object.keys(entries).length === 0 ? undefined : entries);
     },
     show,
     parse,

@@ -1,4 +1,4 @@
-/** Everything that the parts of the sheet show, worked out from the stored variants and the draft. */
+/** Everything that the sheet shows, derived from the stored variants and the draft. */
 import { checkPlan } from '../../../plan/checks/check-plan.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { type Column, groupAlike, listColumns } from './columns.ts';
@@ -8,7 +8,7 @@ import { listRateFields } from './rate-fields.ts';
 
 export const toCell = (field: Cell['field'], { objectIds }: Column): Cell => ({ field, objectIds });
 
-/** The columns follow what is stored, so they hold still while somebody types. */
+/** The columns depend only on stored values, so they do not move while the user types. */
 export function layOut(plans: readonly Plan[]) {
   const showsFree = checkPlan(plans).some(({ code }) => code === 'zero-variant-charges');
   const rateGroups = groupAlike(plans, listRateFields(plans)).map((column) => ({

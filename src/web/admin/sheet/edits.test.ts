@@ -8,7 +8,7 @@ import {
   addService,
   applyEdits,
   emptyDraft,
-  findClashes,
+  findConflicts,
   putBack,
   removeService,
   settle,
@@ -128,13 +128,13 @@ test('a linked service is added, changed and removed', () => {
   ]);
 });
 
-test('only a cell that both people changed differently is a clash', () => {
+test('only a cell that both people changed differently is a conflict', () => {
   const draft = type(silver, { 'Specialist visit': '70', Deductible: '1', Name: 'New' });
   const [theirs] = edit(silver, { 'Specialist visit': '60', Deductible: '1', 'Rating area 1': '+1%' });
-  const [clash, ...others] = findClashes(theirs, draft.edits);
-  expect([clash.field.name, clash.theirs.copay, others]).toEqual(['Specialist visit', 60, []]);
-  expect(findClashes(theirs, settle(draft, silver, clash, true).edits)).toEqual([]);
-  expect(apply(silver, settle(draft, silver, clash, false))).toEqual(
+  const [conflict, ...others] = findConflicts(theirs, draft.edits);
+  expect([conflict.field.name, conflict.theirs.copay, others]).toEqual(['Specialist visit', 60, []]);
+  expect(findConflicts(theirs, settle(draft, silver, conflict, true).edits)).toEqual([]);
+  expect(apply(silver, settle(draft, silver, conflict, false))).toEqual(
     edit(silver, { Deductible: '1', Name: 'New' }),
   );
 });
@@ -168,16 +168,16 @@ const [physical, physicalCopay] = toLinkedFields('27283xvx9asdff-504', 'Yearly p
 test('removing a service whose copay somebody else has changed asks first', () => {
   const draft = removeService(emptyDraft, [sample], physical);
   const theirs = physicalCopay.write(sample, 30);
-  const [clash] = findClashes(theirs, draft.edits);
-  expect([findClashes(sample, draft.edits), clash.field.name]).toEqual([[], 'Yearly physical']);
-  expect(findClashes(theirs, settle(draft, [theirs], clash, true).edits)).toEqual([]);
-  expect(settle(draft, [theirs], clash, false).edits).toEqual([]);
+  const [conflict] = findConflicts(theirs, draft.edits);
+  expect([findConflicts(sample, draft.edits), conflict.field.name]).toEqual([[], 'Yearly physical']);
+  expect(findConflicts(theirs, settle(draft, [theirs], conflict, true).edits)).toEqual([]);
+  expect(settle(draft, [theirs], conflict, false).edits).toEqual([]);
 });
 
 test('a renamed service that somebody else has removed comes back with its amounts', () => {
   const draft = typeInto(emptyDraft, [sample], { field: physical, objectIds: [sample.objectId] }, 'Checkup');
   const theirs = physical.write(sample, undefined);
-  const { edits } = settle(draft, [theirs], findClashes(theirs, draft.edits)[0], true);
+  const { edits } = settle(draft, [theirs], findConflicts(theirs, draft.edits)[0], true);
   expect(applyEdits(theirs, edits).linkedPlanServices.at(-1)).toMatchObject({
     linkedService: { name: 'Checkup' },
     planserviceCostShares: { copay: 0, deductible: 10 },

@@ -1,4 +1,4 @@
-/** What somebody has typed and not yet saved, and how that is merged with what others have saved meanwhile. */
+/** The user's unsaved edits, and how they merge with changes that others have saved meanwhile. */
 import type { Price } from '../../../plan/care/cost-sharing.ts';
 import { toServiceCode } from '../../../plan/care/service-codes.ts';
 import { namedServices } from '../../../plan/care/service-words.ts';
@@ -11,19 +11,19 @@ import { type Field, isSame, showValue } from './field.ts';
 export interface Edit {
   readonly field: Field;
   readonly objectId: string;
-  /** What the person saw. */
+  /** The value that the user saw before editing. */
   readonly from: unknown;
   readonly to: unknown;
-  /** What they saw of the field's parts. */
+  /** The values of the field's parts at that time. */
   readonly parts?: readonly unknown[] | undefined;
-  /** Whether they have chosen it over somebody else's change. */
+  /** Whether the user has chosen this edit over somebody else's change. */
   readonly isSettled?: boolean;
   /** All variants of the cell that it was typed into. */
   readonly cellIds?: readonly string[];
 }
 
-/** A value that somebody else has changed, too. */
-export interface Clash extends Edit {
+/** An edit of a value that somebody else has also changed. */
+export interface Conflict extends Edit {
   readonly theirs: unknown;
 }
 
@@ -32,7 +32,7 @@ export interface Cell {
   readonly objectIds: readonly string[];
 }
 
-/** A text that could not be read. */
+/** Input that could not be parsed. */
 export interface Typo extends Cell {
   readonly text: string;
   readonly error: string;
@@ -57,11 +57,11 @@ export const findTypo = ({ typos }: Draft, cell: Cell): Typo | undefined =>
 export const applyEdits = (plan: Plan, edits: readonly Edit[]): Plan =>
   edits
     .filter(({ objectId }) => objectId === plan.objectId)
-    // A service exists before its amounts do.
+    // Shorter keys first, so that a service is added before its amounts.
     .toSorted((a, b) => a.field.key.length - b.field.key.length)
     .reduce(applyEdit, plan);
 
-/** What somebody else has removed comes back with the parts that it had. */
+/** If somebody else has removed the service, the edit restores it with its former parts. */
 function applyEdit(plan: Plan, { field, to, parts = [] }: Edit): Plan {
   const missing = field.read(plan) === undefined ? (field.parts ?? []) : [];
   return missing.reduce((edited, part, at) => part.write(edited, parts[at]), field.write(plan, to));
@@ -69,21 +69,21 @@ function applyEdit(plan: Plan, { field, to, parts = [] }: Edit): Plan {
 
 const readParts = ({ parts }: Field, plan: Plan) => parts?.map((part) => part.read(plan));
 
-/** Returns the edits of values that are now neither what the person saw nor what they want. */
-export function findClashes(current: Plan, edits: readonly Edit[]): Clash[] {
+/** Returns the edits whose stored value is now neither what the user saw nor what they typed. */
+export function findConflicts(current: Plan, edits: readonly Edit[]): Conflict[] {
   return edits.flatMap((edit) => {
     const theirs = edit.field.read(current);
     const removesTheirs =
       edit.to === undefined && !edit.isSettled && !isSame(readParts(edit.field, current), edit.parts);
     const isChanged = removesTheirs || !isSame(theirs, edit.from);
-    const isClash = edit.objectId === current.objectId && isChanged && !isSame(theirs, edit.to);
-    return isClash ? { ...edit, theirs } : [];
+    const isConflict = edit.objectId === current.objectId && isChanged && !isSame(theirs, edit.to);
+    return isConflict ? { ...edit, theirs } : [];
   });
 }
 
-/** Decides a clash: the edit replaces the other person's value, or its whole cell is put back. */
-export function settle(draft: Draft, plans: readonly Plan[], clash: Clash, keepsMine: boolean): Draft {
-  const { field, objectId, cellIds = [objectId], theirs } = clash;
+/** Resolves a conflict: either the edit replaces the other person's value, or its whole cell is reverted. */
+export function settle(draft: Draft, plans: readonly Plan[], conflict: Conflict, keepsMine: boolean): Draft {
+  const { field, objectId, cellIds = [objectId], theirs } = conflict;
   if (!keepsMine) return putBack(draft, plans, { field, objectIds: cellIds });
   const isIt = (edit: Edit) => isIn({ field, objectIds: [objectId] }, edit);
   return {
@@ -117,7 +117,7 @@ function set(draft: Draft, plans: readonly Plan[], cell: Cell, toValue: (plan: P
   return { edits: [...edits, ...added], typos };
 }
 
-/** Variant 02 is not shown, and covers at no charge what variant 01 covers. */
+/** Keeps the hidden variant 02 in step: it covers at no charge whatever variant 01 covers. */
 function followCoverage(draft: Draft, plans: readonly Plan[], { field, objectIds }: Cell): Draft {
   const [standard, free] = ['01', '02'].map((variant) =>
     plans.find((plan) => findKind(plan).variant === variant),
@@ -125,9 +125,9 @@ function followCoverage(draft: Draft, plans: readonly Plan[], { field, objectIds
   if (!field.key.startsWith('/benefits/') || !standard || !free) return draft;
   if (!objectIds.includes(standard.objectId) || objectIds.includes(free.objectId)) return draft;
   const edited = [standard, free].map((plan) => applyEdits(plan, draft.edits));
-  // Such a key is that of a price.
+  // Fields with such a key always hold a price.
   const [before, after, own] = [standard, ...edited].map((plan) => field.read(plan) as Price | undefined);
-  // What was typed into its own column stays.
+  // Keeps what was typed into variant 02's own column.
   if (own?.covered === after?.covered) return draft;
   const price = after?.covered ? { covered: true, copay: 0, deductibleApplies: 'no' } : after;
   const isKept = before?.covered === after?.covered;
@@ -146,7 +146,7 @@ export const setCell = (draft: Draft, plans: readonly Plan[], cell: Cell, value:
 
 export function putBack(draft: Draft, plans: readonly Plan[], cell: Cell): Draft {
   const isAdded = draft.edits.some((edit) => isIn(cell, edit) && edit.from === undefined);
-  // The amounts of a service that was just added go with it.
+  // Reverting a newly added service also removes its amounts.
   const isPart = ({ field }: Pick<Cell, 'field'>) => isAdded && field.key.startsWith(`${cell.field.key}/`);
   const { edits, typos } = without(draft, cell);
   const left = {
@@ -161,7 +161,7 @@ export function typeInto(draft: Draft, plans: readonly Plan[], cell: Cell, typed
   const text = typed.trim();
   const plan = plans.find(({ objectId }) => objectIds.includes(objectId));
   const stored = plan && field.read(plan);
-  // What is stored may be something that cannot be typed.
+  // Unchanged text keeps the stored value, which may not be parseable.
   if (stored !== undefined && text === showValue(field, stored)) return putBack(draft, plans, cell);
   const reading = field.parse(text, stored);
   if ('value' in reading) return setCell(draft, plans, cell, reading.value);

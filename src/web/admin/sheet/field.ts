@@ -28,11 +28,11 @@ export const showValue = (field: Field, value: unknown): string =>
   value === undefined ? '–' : field.show(value);
 
 /** Returns a copy with another value of a property, or without the property. */
-export const withMember = <Target extends object>(target: Target, name: string, value: unknown): Target =>
+export const withProperty = <Target extends object>(target: Target, name: string, value: unknown): Target =>
   // Fields refuse an empty text for a required property.
   present({ ...target, [name]: value }) as Target;
 
-/** Makes a `parse` of one of the imports' cell readers. An empty text removes a value, unless it is required. */
+/** Turns one of the import's cell readers into a `parse`. An empty text removes the value, unless it is required. */
 export const toParse =
   <Value>(read: (text: string) => Value | undefined, error: string, isRequired = false) =>
   (text: string): Reading<Value> => {

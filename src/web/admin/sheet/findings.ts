@@ -1,4 +1,4 @@
-/** Connects the findings of the checks with cells, and with what would mend them. */
+/** Links the findings of the checks to cells, and to suggested fixes. */
 import { groupBy } from '../../../lib/group-by.ts';
 import type { Finding } from '../../../plan/checks/check-plan.ts';
 import type { Plan } from '../../../plan/types.ts';
@@ -67,7 +67,7 @@ export function listRemedies(
     draft: edited.reduce((next, cell) => putBack(next, plans, cell), draft),
   };
   const others = about.filter((cell) => !edited.includes(cell) && cell.field.key === edit.field.key);
-  // Variants often share a price, but hardly a deductible or maximum.
+  // Offers to copy a service's price to the other variants, but not a deductible or maximum, which they rarely share.
   if (others.length === 0 || edit.to === undefined || finding.service === undefined) return [back];
   const same = others.reduce((next, cell) => setCell(next, plans, cell, edit.to), draft);
   return [{ label: `Make it ${showValue(edit.field, edit.to)}, too`, draft: same }, back];

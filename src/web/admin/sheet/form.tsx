@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { toReason } from '../../api.ts';
 import { Field } from '../../ui/field.tsx';
 
-/** A form that says why it could not do its work. `onSubmit` gets the trimmed texts by name, and throws the reason. */
+/** A form that shows its errors. `onSubmit` gets the trimmed texts by name, and throws to show one. */
 export function Form(props: {
   readonly action: string;
   readonly onSubmit: (text: (name: string) => string, form: HTMLFormElement) => void | Promise<void>;

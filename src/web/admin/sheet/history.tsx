@@ -13,7 +13,7 @@ const maxLines = 4;
 
 type Undo = ((writes: readonly Written[]) => void) | undefined;
 
-/** Who has changed the plan, and what. Each save can be taken back; later ones stay. */
+/** Who changed the plan, and what. Each save can be undone without affecting later ones. */
 export function History(props: {
   readonly objectId: string;
   readonly plans: readonly Plan[];

@@ -48,7 +48,7 @@ export function findPlanName(plan: Plan): PlanName {
   return { id: isVariant(plan) ? splitVariant(id).standardId : id, planYear: plan.planYear };
 }
 
-/** Moves a day by whole years. The end of February stays its end. */
+/** Moves a date by whole years. The last day of February stays the last day. */
 function moveDay(day: string | undefined, years: number): string | undefined {
   if (day === undefined || years === 0) return day;
   const year = Number(day.slice(0, 4)) + years;

@@ -20,7 +20,7 @@ export function PlanBand(props: {
   readonly plans: readonly Plan[];
   /** Undefined for those who may only read. */
   readonly onDelete: (() => void) | undefined;
-  /** Whether there are edits, or writes on their way. */
+  /** Whether there are unsaved edits or pending writes. */
   readonly isPending: boolean;
 }) {
   const { objectId, plans, onDelete, isPending } = props;

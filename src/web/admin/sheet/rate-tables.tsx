@@ -74,7 +74,7 @@ function RateTable({
   const id = useId();
   const whose = editor.rateGroups.length > 1 ? `, ${column.title}` : '';
   const isUnreadable = typed !== '' && readFactor(typed.trim()) === undefined;
-  // Until the text is a percentage, the rates that were typed into single areas stay.
+  // Starts from the draft as it was on focus, so that edits of single areas survive until the text is a valid percentage.
   const atFocus = useRef(editor.draft);
   const changeAll = (text: string) => {
     setTyped(text);

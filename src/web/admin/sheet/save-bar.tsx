@@ -6,49 +6,49 @@ import type { Plan } from '../../../plan/types.ts';
 import { useLoaded } from '../../api.ts';
 import { listVariants } from './columns.ts';
 import type { Editor } from './editor.ts';
-import { applyEdits, type Clash, emptyDraft, isDirty, settle } from './edits.ts';
+import { applyEdits, type Conflict, emptyDraft, isDirty, settle } from './edits.ts';
 import { showValue } from './field.ts';
 import { isRateField } from './rate-fields.ts';
 import { openStore, readMarket } from './store.ts';
 import { WriteReport, type Writes } from './use-writes.tsx';
-import { readClashes, toSaveSteps } from './writes.ts';
+import { readConflicts, toSaveSteps } from './writes.ts';
 
-/** Stays in view while there are edits, or an outcome to tell. */
+/** Stays in view while there are edits, or a result to show. */
 export function SaveBar({
   editor,
   writes,
-  onClash,
+  onConflict,
 }: {
   readonly editor: Editor;
   readonly writes: Writes;
-  readonly onClash: () => Promise<void>;
+  readonly onConflict: () => Promise<void>;
 }) {
   const { draft, change, findings } = editor;
   const { edits, typos } = draft;
-  const [found, setFound] = useState<readonly Clash[]>([]);
+  const [found, setFound] = useState<readonly Conflict[]>([]);
   const { isBusy, setBusy } = writes;
-  // Typing into the cell again decides its clash, too.
-  const clashes = found.filter((clash) =>
+  // Editing the cell again also resolves its conflict.
+  const conflicts = found.filter((conflict) =>
     edits.some(
       ({ field, objectId, from, isSettled }) =>
-        field.key === clash.field.key &&
-        objectId === clash.objectId &&
-        from === clash.from &&
-        isSettled === clash.isSettled,
+        field.key === conflict.field.key &&
+        objectId === conflict.objectId &&
+        from === conflict.from &&
+        isSettled === conflict.isSettled,
     ),
   );
   const save = async (reason: string) => {
     const store = openStore(reason);
-    // What is typed from now on would be neither saved nor kept.
+    // Blocks input, because edits made during the save would be lost.
     setBusy(true);
-    const read = await readClashes(store, edits);
+    const read = await readConflicts(store, edits);
     setFound(read);
     // Like Retry, this completes a save that has failed in part, so that one Undo reverses all of it.
     const { verb, failed = [], written = [] } = writes.report ?? {};
     const isRest =
       verb === 'Saved' && edits.every((edit) => failed.some(({ objectId }) => objectId === edit.objectId));
     await (read.length > 0
-      ? onClash()
+      ? onConflict()
       : writes.run('Saved', toSaveSteps(store, edits), isRest ? written : []));
     setBusy(false);
   };
@@ -58,12 +58,14 @@ export function SaveBar({
   const changeCount = new Set(edits.map(({ field, from, to }) => JSON.stringify([field.key, from, to]))).size;
   return (
     <section class="card save" aria-label="Save">
-      {/* Saving the rest of a save that was taken back would make the variants differ. */}
+      {/* Undo also discards the unsaved rest of a partial save, which would otherwise make the variants differ. */}
       <WriteReport writes={writes} onUndo={writes.report?.verb === 'Saved' ? discard : undefined} />
-      <Clashes
-        of={clashes}
+      <Conflicts
+        of={conflicts}
         onSettle={(own, keepsMine) =>
-          change((last) => own.reduce((next, clash) => settle(next, editor.plans, clash, keepsMine), last))
+          change((last) =>
+            own.reduce((next, conflict) => settle(next, editor.plans, conflict, keepsMine), last),
+          )
         }
       />
       <Benchmark editor={editor} />
@@ -94,7 +96,7 @@ export function SaveBar({
           <button type="button" disabled={isBusy} onClick={discard}>
             Discard
           </button>
-          <button type="submit" class="go" disabled={isBusy || typos.length + clashes.length > 0}>
+          <button type="submit" class="go" disabled={isBusy || typos.length + conflicts.length > 0}>
             {isBusy ? 'Saving…' : findings.length > 0 ? 'Save anyway' : 'Save'}
           </button>
         </form>
@@ -103,9 +105,9 @@ export function SaveBar({
   );
 }
 
-function Clashes(props: {
-  readonly of: readonly Clash[];
-  readonly onSettle: (clashes: readonly Clash[], keepsMine: boolean) => void;
+function Conflicts(props: {
+  readonly of: readonly Conflict[];
+  readonly onSettle: (conflicts: readonly Conflict[], keepsMine: boolean) => void;
 }) {
   const cells = [...groupBy(props.of, ({ field, theirs, to }) => JSON.stringify([field.key, theirs, to]))];
   return (

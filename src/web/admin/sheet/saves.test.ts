@@ -13,7 +13,11 @@ const at = (seconds: number, more = {}) => ({
 });
 const group = (histories, cut = '') =>
   groupSaves(
-    Object.entries(histories).map(([objectId, items]) => ({ objectId, items, isCut: objectId === cut })),
+    Object.entries(histories).map(([objectId, items]) => ({
+      objectId,
+      items,
+      isTruncated: objectId === cut,
+    })),
   ).map(({ writes }) => writes.map(({ revision }) => revision));
 
 test('a save is the revisions of one actor, reason and moment, with each variant once', () => {

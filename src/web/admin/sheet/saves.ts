@@ -19,8 +19,8 @@ export interface VariantHistory {
   readonly objectId: string;
   /** Newest first. */
   readonly items: readonly RevisionSummary[];
-  /** Whether there are older ones. */
-  readonly isCut: boolean;
+  /** Whether older revisions exist. */
+  readonly isTruncated: boolean;
 }
 
 /** The writes of one save follow each other within this time. */
@@ -45,7 +45,7 @@ function cluster(revisions: readonly Revision[]): Revision[][] {
   return [...new Set(clusters.values())];
 }
 
-/** Groups revisions by actor, reason and time, newest first. Leaves out saves that a cut history may have in part. */
+/** Groups revisions by actor, reason and time, newest first. Omits saves that a truncated history may have only in part. */
 export function groupSaves(histories: readonly VariantHistory[]): Save[] {
   const revisions = histories
     .flatMap(({ objectId, items }) =>
@@ -59,7 +59,10 @@ export function groupSaves(histories: readonly VariantHistory[]): Save[] {
   const alike = groupBy(revisions, ({ kind, actor, statedByClient }) =>
     JSON.stringify([kind, actor, statedByClient?.reason, statedByClient?.onBehalfOf]),
   );
-  const cut = Math.max(0, ...histories.map(({ items, isCut }) => (isCut && items.at(-1)?.revision) || 0));
+  const cut = Math.max(
+    0,
+    ...histories.map(({ items, isTruncated }) => (isTruncated && items.at(-1)?.revision) || 0),
+  );
   return [...alike.values()]
     .flatMap(cluster)
     .flatMap((writes) =>

@@ -36,7 +36,7 @@ async function takeRevision(request: Answer<unknown>): Promise<number | undefine
 
 /** @param reason what the history says about the writes */
 export function openStore(reason = ''): Store {
-  // A search that follows finds the change.
+  // Waits for indexing, so that the next search finds the change.
   const common = {
     Prefer: 'wait=5, return=minimal',
     ...(reason && { 'Change-Reason': encodeURIComponent(reason) }),
@@ -88,7 +88,7 @@ export async function readSaves(
       const header = changeToken > 0 ? { 'Change-Token': `${changeToken}` } : {};
       const params = { path: { objectId: id }, query: { limit: 100 }, header };
       const page = await takeIfFound(client.GET('/v1/plans/{objectId}/revisions', { params }));
-      return { objectId: id, items: page?.items ?? [], isCut: page?.cursor !== undefined };
+      return { objectId: id, items: page?.items ?? [], isTruncated: page?.cursor !== undefined };
     },
   );
   return groupSaves(await Promise.all(histories));
@@ -113,7 +113,7 @@ export async function readChanges({ kind, writes }: Save) {
   return describeVariants(pairs);
 }
 
-/** Returns what tells the effect of any rates of this plan on its market. */
+/** Loads the market, and returns a function that describes how new rates for this plan would affect its benchmarks. */
 export async function readMarket(before: Plan): Promise<(after: Plan) => string> {
   const { state, planYear } = before;
   if (state === undefined || planYear === undefined)

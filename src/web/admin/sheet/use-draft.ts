@@ -4,7 +4,10 @@ import { type Draft, emptyDraft, isDirty } from './edits.ts';
 
 const mayLeave = () => confirm('Leave this plan? Your changes are not saved.');
 
-/** Back cannot be canceled, so somebody who stays is sent to the plan again. Their draft waits here meanwhile. */
+/**
+ * The Back button cannot be canceled, so a user who chooses to stay is sent to the plan again. This holds their draft
+ * meanwhile.
+ */
 const waiting = new Map<string, Draft>();
 
 /** Keeps a plan's edits, and asks before a link, Back, a reload or closing the tab would lose them. */

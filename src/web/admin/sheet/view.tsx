@@ -101,7 +101,7 @@ function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly o
     isReadOnly: !mayWrite || writes.isBusy,
     change(update) {
       if (writes.isBusy) return;
-      // Retry would send the edits as they were.
+      // Hides Retry, which would send the outdated edits.
       writes.dismiss();
       setDraft(update);
     },
@@ -161,7 +161,7 @@ function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly o
           />
         </div>
       </div>
-      <SaveBar editor={editor} writes={writes} onClash={reload} />
+      <SaveBar editor={editor} writes={writes} onConflict={reload} />
       <Sheet id="copy" label="Copy this plan" done="Cancel">
         <CreateForm originals={plans} />
       </Sheet>

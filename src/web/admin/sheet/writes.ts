@@ -3,7 +3,7 @@
  * itself, and the outcome says which.
  */
 import type { Plan } from '../../../plan/types.ts';
-import { applyEdits, type Clash, type Edit, findClashes } from './edits.ts';
+import { applyEdits, type Conflict, type Edit, findConflicts } from './edits.ts';
 import { isSame } from './field.ts';
 import type { Written } from './saves.ts';
 
@@ -82,20 +82,20 @@ async function put(store: Store, plan: Plan, revision: number | undefined): Prom
 const listIds = (edits: readonly Edit[]) => [...new Set(edits.map(({ objectId }) => objectId))].sort();
 
 /** Finds the cells to ask about, before any variant is written. A variant that cannot be read fails in its step. */
-export async function readClashes(store: Store, edits: readonly Edit[]): Promise<Clash[]> {
+export async function readConflicts(store: Store, edits: readonly Edit[]): Promise<Conflict[]> {
   const stored = await Promise.all(
     listIds(edits).map((objectId) => store.read(objectId).catch(() => undefined)),
   );
-  return stored.flatMap((each) => (each === undefined ? [] : findClashes(each.plan, edits)));
+  return stored.flatMap((each) => (each === undefined ? [] : findConflicts(each.plan, edits)));
 }
 
 export const toSaveSteps = (store: Store, edits: readonly Edit[]): Step[] =>
   listIds(edits).map((objectId) =>
     toStep(store, objectId, 'change', (stored) => {
       if (stored === undefined) throw new Error('Someone has deleted it.');
-      const [clash] = findClashes(stored.plan, edits);
-      if (clash !== undefined)
-        throw new Error(`Someone else has just changed “${clash.field.name}”. Select Save to decide.`);
+      const [conflict] = findConflicts(stored.plan, edits);
+      if (conflict !== undefined)
+        throw new Error(`Someone else has just changed “${conflict.field.name}”. Select Save to decide.`);
       const plan = applyEdits(stored.plan, edits);
       const lost = edits.find(
         (edit) => edit.objectId === objectId && !isSame(edit.field.read(plan), edit.to),
@@ -121,7 +121,7 @@ export const toDeleteSteps = (store: Store, objectIds: readonly string[]): Step[
     ),
   );
 
-/** Later changes of other values stay. */
+/** Undoes only these writes. Later changes to other values are kept. */
 export const toUndoSteps = (store: Store, writes: readonly Written[]): Step[] =>
   writes.flatMap((written) => {
     const { objectId, kind } = written;

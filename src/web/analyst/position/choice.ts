@@ -6,7 +6,7 @@ import { readAges } from '../../address/shopper.ts';
 import { client, listPlans, take, toAssetUrl } from '../../api.ts';
 import { type Sort, sorts } from './rows.ts';
 
-/** By their value in the address. A small-group market is always that of one quarter. */
+/** Keyed by their value in the address. A small-group market is always for one quarter. */
 export const markets = {
   '': 'Individual',
   q1: 'Small group, Q1',

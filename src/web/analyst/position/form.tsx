@@ -90,11 +90,11 @@ function Select(props: {
   readonly label: string;
   readonly value: string;
   readonly entries: Entries;
-  /** What no longer fits once this has changed. */
+  /** The parameters to clear when this one changes. */
   readonly resets?: Changes;
 }) {
   const { name, label, value, entries, resets } = props;
-  // A link may have a value that is not on offer.
+  // A link may have a value that is not among the options.
   const all = entries.some(([each]) => each === value) ? entries : [...entries, ...toEntries([value])];
   return (
     <Field for={name} label={label}>

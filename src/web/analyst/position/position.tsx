@@ -51,7 +51,7 @@ interface Chosen {
 }
 
 function Market({ query, choice, options }: Chosen) {
-  // A table stays on the page until the next one is there, and must keep its own description.
+  // The previous table stays visible while the next one loads, so each result carries its own description.
   const found = useLoaded(
     async (signal) => {
       const [positions, stored] = await Promise.all([
@@ -74,7 +74,7 @@ function Market({ query, choice, options }: Chosen) {
 
 interface Found {
   readonly positions: MarketPositions;
-  /** The same without the changed rates, if there are any. */
+  /** The positions with the stored rates, if a what-if is active. */
   readonly stored: MarketPositions | undefined;
 }
 

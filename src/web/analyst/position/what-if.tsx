@@ -10,7 +10,7 @@ import { nameArea, nameOf } from './rows.ts';
 export function WhatIfForm(props: {
   readonly whatIf: Choice['whatIf'];
   readonly insurers: readonly string[];
-  /** The one that the table shows, if only one. */
+  /** The insurer that the table is filtered to, if any. */
   readonly shown: string | null;
 }) {
   const { whatIf } = props;

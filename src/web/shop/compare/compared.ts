@@ -14,7 +14,7 @@ export interface Compared {
   readonly earlier: Plan | undefined;
 }
 
-/** Leaves out the insurer's advertising, unless only that tells two plans apart. */
+/** Drops the marketing text from a plan's name, unless it is needed to tell two plans apart. */
 export function toShortName({ name }: Compared, plans: readonly Compared[]): string {
   const [short] = splitName(name);
   return plans.some((other) => other.name !== name && splitName(other.name)[0] === short) ? name : short;

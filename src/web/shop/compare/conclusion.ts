@@ -1,4 +1,4 @@
-/** What a comparison says first, on the screen and on paper. */
+/** The headline of a comparison, on the screen and on paper. */
 
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
 import { findTradeOff } from '../../../plan/expected/trade-off.ts';
@@ -11,7 +11,7 @@ import { type Compared, toShortName } from './compared.ts';
 export interface Verdict extends Headline {
   /** The plan that the title names. */
   readonly named: Compared | undefined;
-  /** By which rule a plan stands out. */
+  /** The label of each plan that stands out. */
   readonly tags: ReadonlyMap<Compared, string>;
 }
 

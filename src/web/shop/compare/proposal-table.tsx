@@ -42,7 +42,7 @@ export function Heads({ plans }: { readonly plans: readonly Compared[] }) {
   );
 }
 
-/** Insurers' names for services take several lines. */
+/** Uses our own names for services, because insurers' names take several lines. */
 export const listCare = ({ mainCare, otherCare }: Comparison) =>
   [...mainCare, ...otherCare].map((row) => ({
     ...row,

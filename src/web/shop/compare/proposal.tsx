@@ -56,7 +56,7 @@ export function Proposal(props: ProposalProps) {
   ]
     .filter(Boolean)
     .join(' · ');
-  // The current plan's own caveat has last year's ages.
+  // Omits `year-younger`, because the current plan's caveat already gives last year's ages.
   const renewalNotes = (renewal?.notes ?? [])
     .filter((note) => note.code !== 'year-younger' && !isDrugNote(note) && !isMinor(note))
     .map(say.renewalNote);
@@ -70,7 +70,7 @@ export function Proposal(props: ProposalProps) {
     say.disclaimer(quote),
   ];
   const paper = { agency, subject, isPrintOnly: true };
-  // The bars have the other amounts of the year.
+  // Omits the amounts that the cost bars already show.
   const hasBars = plans.every(({ offer }) => offer && toYearCosts(offer.item));
   const inBar = hasBars ? ['premium', 'expectedCost', 'badYear', 'worstCase'] : ['premium'];
   return (

@@ -56,7 +56,7 @@ interface Value {
   readonly term?: TermName | undefined;
   /** An amount that can be compared with others; none for a share, or if the deductible comes first. */
   readonly amount?: number | undefined;
-  /** The least that it may be otherwise. */
+  /** A lower bound, if there is no such amount. */
   readonly least?: number | undefined;
   readonly notes?: readonly string[];
   readonly outside?: string | undefined;
@@ -93,7 +93,7 @@ export function listRows(query: Query, plans: readonly Compared[]): Comparison {
       name,
       (each) => {
         const figure = listOwn(each).find((other) => other.name === name);
-        // The name of the row explains the term.
+        // The row's heading already links to the glossary.
         return figure && { ...figure, term: undefined };
       },
       term,
@@ -139,7 +139,7 @@ export function listRows(query: Query, plans: readonly Compared[]): Comparison {
   return { costs, drugs, mainCare: pick(true), otherCare: pick(false), network, about };
 }
 
-/** Returns the quote whose household is the shopper's as entered; those of earlier years have younger people. */
+/** Returns the quote for the household as entered. In quotes for earlier years, people are younger. */
 export function findNewestQuote(plans: readonly Compared[]): Quote | undefined {
   const quotes = plans.flatMap(({ offer }) => offer?.quote ?? []);
   return quotes.toSorted((a, b) => b.planYear - a.planYear)[0];
@@ -191,7 +191,7 @@ function summarizeOutside(plan: Plan): Value | undefined {
   };
 }
 
-/** In an earlier year, people have other positions if a child was not born yet. */
+/** In an earlier year, positions in the household differ if a child was not yet born. */
 function toDrugValue({ rxcui, person }: QuotedDrug, offer: QuotedPlan | undefined): Value | undefined {
   const same = offer?.item.drugs?.filter((each) => each.rxcui === rxcui);
   const drug = same?.find((each) => each.person === person) ?? same?.[0];

@@ -22,7 +22,7 @@ export function Table(props: {
     { group: t('Other care'), rows: [...otherCare, ...network] },
     { group: t('About the plan'), rows: about },
   ].filter(({ rows }) => rows.length > 0);
-  // Nobody can decide without these, even if they are the same.
+  // These rows are essential, so they are shown even if all plans have the same value.
   const isAlwaysShown = (rows: Comparison['costs']) => rows === costs || rows === drugs;
   const newestYear = Math.max(...plans.map(({ plan }) => plan.planYear ?? 0));
   const toPlan = (id: string): Changes => ({ view: '', plan: id, compare: ids });

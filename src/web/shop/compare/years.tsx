@@ -22,7 +22,7 @@ export function toTag(each: Compared, verdict: Verdict | undefined, renewal: Ren
   return tags.filter(Boolean).join(' · ');
 }
 
-/** The year of each plan that has a premium, on one scale. */
+/** The cost bars of all plans that have a premium, on one scale. */
 export function Years(props: {
   readonly plans: readonly Compared[];
   readonly verdict: Verdict | undefined;

@@ -19,7 +19,7 @@ async function loadSearch() {
   };
 }
 
-/** Downloads all names when somebody begins, and searches them here, so that no server learns what they look for. */
+/** Downloads all names on first use and searches them in the browser, so that no server learns what the shopper looks for. */
 export function DrugSearch({ onAdd }: { readonly onAdd: (rxcui: string, name: string) => void }) {
   const [text, setText] = useState<string>();
   const isUsed = text !== undefined;

@@ -1,4 +1,4 @@
-/** RxNorm's names as a bottle has them. Only what does not tell two medicines apart is left out. */
+/** Shortens RxNorm names to what a prescription label says, keeping everything that tells two medicines apart. */
 
 const edits: readonly (readonly [RegExp, string])[] = [
   [/ \[.*\]$/, ''],
@@ -9,7 +9,7 @@ const edits: readonly (readonly [RegExp, string])[] = [
     '1 mg pen',
   ],
   [/(?:3 ml )?(?:semaglutide )?2\.68 mg\/ml pen injector(?: 3 ml)?$/, '2 mg pen'],
-  // A pen is known by its dose, which stands first in a list's name and last in that of a search.
+  // Pens are known by their dose, which comes first in a drug list's name and last in the search's name.
   [/([\d.]+ mg(?:, [\d.]+ mg)*) dose .*/, '$1 pen'],
   [/[\d.]+ mg\/ml pen injector \((.*) mg\/dose\)/, '$1 mg pen'],
   [/^(\d+) hr (.*)extended release/, '$2$1-hour ER'],
@@ -17,7 +17,7 @@ const edits: readonly (readonly [RegExp, string])[] = [
   [/ oral (tablet|capsule)/, ' $1'],
 ];
 
-/** A brand's injector is used up at once, so 0.5 ml of 10 mg/ml is the dose of 5 mg. */
+/** A brand's injector is for a single use, so 0.5 ml of 10 mg/ml is a dose of 5 mg. */
 const oneDose = /(?<=[a-z)] )([\d.]+) ml [a-z-]+ ([\d.]+) mg\/ml(?= auto-injector| prefilled syringe)/;
 
 export const toDose = (text: string): string =>

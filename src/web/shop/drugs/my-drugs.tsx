@@ -14,7 +14,7 @@ interface Taker {
   readonly drugs?: readonly Prescription[];
 }
 
-/** A drug has its name from the search until a quote has it. */
+/** Names from the search, shown until a quote returns them. */
 const names = new Map<string, string>();
 
 /** Asks which drugs each person takes. */

@@ -1,4 +1,4 @@
-/** What the calendar allows, in full. */
+/** The full explanation of when someone can enroll. */
 import type { Enrollment } from '../../../plan/enrollment/enrollment.ts';
 import { t } from '../../messages/language.ts';
 import type { Headline } from '../../ui/band.tsx';
@@ -48,7 +48,7 @@ export function concludeDeadline(market: StateAndYear, enrollment: Enrollment): 
   }
 }
 
-/** The ways in that need no open enrollment: 45 CFR 155.420(c) and (d). */
+/** The ways to enroll outside open enrollment: 45 CFR 155.420(c) and (d). */
 export function OtherWays({ market }: { readonly market: StateAndYear }) {
   return (
     <div>

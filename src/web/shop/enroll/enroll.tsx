@@ -106,7 +106,7 @@ export function Apply({ step }: { readonly step: Step }) {
   );
 }
 
-/** What to find again on the exchange's site. */
+/** The plan's details, for finding it on the exchange's site. */
 function Chosen({ plan, offer }: { readonly plan: Plan; readonly offer: QuotedPlan | undefined }) {
   const premium = offer && toPremiumFigure(offer.item, offer.quote);
   return (

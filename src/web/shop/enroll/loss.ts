@@ -1,4 +1,4 @@
-/** A household whose plan or other coverage ends may have a deadline of its own, which every view must then give. */
+/** A household whose plan or other coverage ends may have its own deadline, which every view must then show. */
 import type { Day } from '../../../plan/enrollment/periods.ts';
 import { findQuoteSwitching } from '../../../plan/renewal/switching.ts';
 import type { Quote, Renewal } from '../../../plan/types.ts';
@@ -47,7 +47,7 @@ export function toLoss(
   };
 }
 
-/** The finder reports a current plan that cannot be found. Here, the usual deadline still holds without it. */
+/** Ignores a current plan that cannot be found: the finder reports that, and the usual deadline still applies. */
 export async function findLoss(query: Query, quote: Quote | undefined, signal: AbortSignal) {
   const isRenewing = query.has('currentPlan') && isQuoted(query);
   return toLoss(

@@ -53,7 +53,7 @@ export function NextStep(props: {
   );
 }
 
-/** Each one fits next to the button on a small phone. */
+/** Each title is short enough to fit next to the button on a small phone. */
 function toTitle(enrollment: Enrollment, year: number): string {
   switch (enrollment.status) {
     case 'not-begun':
@@ -69,5 +69,5 @@ function toTitle(enrollment: Enrollment, year: number): string {
   }
 }
 
-/** Other languages need more words for a date. */
+/** Abbreviates the month in other languages, whose dates are longer. */
 const toShortDay = (day: Day): string => toDayName(day, say.language === 'en' ? 'long' : 'short');

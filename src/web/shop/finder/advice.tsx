@@ -25,7 +25,7 @@ export function Advice(props: {
   readonly query: Query;
   readonly quote: Quote;
   readonly situation: Situation;
-  /** Whether the situation has the headline. */
+  /** Whether the page's headline already describes the situation. */
   readonly isLeading: boolean;
 }) {
   const { query, quote, situation, isLeading } = props;
@@ -74,7 +74,7 @@ export function Advice(props: {
       {hasPlans && query.has('currentPlan') && !quote.renewal && (
         <Note text={describeUnknownPlan()} isWarning />
       )}
-      {/* Another conclusion has the band. */}
+      {/* Shown as a note when the headline is about something else. */}
       {offer && situation.kind !== 'job-offer' && <Note isWarning>{concludeOffer(offer, shopper).text}</Note>}
       {income && situation.kind === 'losing-coverage' && !offer ? (
         <Note isWarning>{income.text}</Note>
@@ -82,7 +82,11 @@ export function Advice(props: {
         income && (quote.renewal || isLeading) && <Note text={`${income.title} ${income.text}`} isWarning />
       )}
       {said && <IncomeNote quote={quote} />}
-      <Programs shopper={shopper} quote={quote} isSaid={hasProgram && situation.programs.length === 1} />
+      <Programs
+        shopper={shopper}
+        quote={quote}
+        isInHeadline={hasProgram && situation.programs.length === 1}
+      />
       {hasProgram && start.loss?.isOver === false && (
         <Note
           icon="calendar"

@@ -9,7 +9,7 @@ import type { Headline } from '../../ui/band.tsx';
 import { describePeriod } from '../../ui/period.ts';
 
 /** From this difference in the worst case, a plan protects "a lot more". */
-const aLot = 1_000;
+const largeDifference = 1_000;
 
 const toLevel = ({ metalLevel = '' }: QuoteItem): string => describeLevel({ metalLevel });
 
@@ -50,7 +50,7 @@ export function comparePicks(picks: Quote['picks'], isBeforeCredit: boolean): He
       ),
     };
   const title =
-    less < aLot
+    less < largeDifference
       ? t('Two plans are close in cost and in protection.')
       : level === toLevel(cheapest)
         ? t('Paying a little more protects you a lot more.')

@@ -1,4 +1,4 @@
-/** What only some shoppers open. It is a script of its own, so that the first results arrive sooner. */
+/** Parts that only some shoppers open. They are a separate script, so that the first results arrive sooner. */
 export { MyDrugs } from '../drugs/my-drugs.tsx';
 export { concludeRenewal } from '../renewal/conclusion.ts';
 export { RenewalCard } from '../renewal/renewal.tsx';

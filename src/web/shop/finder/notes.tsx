@@ -31,7 +31,7 @@ const urgent: readonly string[] = [
   'unknown-offer',
 ] satisfies AssumptionCode[];
 
-/** Whether a note belongs above the plans, rather than in the small print. */
+/** Whether a note belongs above the plans, rather than in the fine print. */
 export const isUrgent = ({ code }: Note): boolean => urgent.includes(code);
 
 /** Returns the note that the county has no plans at all in the year of a quote. */
@@ -40,7 +40,7 @@ export const findNoPlans = ({ assumptions }: Quote): Note | undefined =>
 
 const dataWarnings = ['landscape-differs', 'plans-edited'];
 
-/** Returns why none of the amounts of a plan year may hold. */
+/** Returns the warnings that affect all amounts of a plan year. */
 export function listDataWarnings(planYear: number | undefined, quote: Quote | undefined): string[] {
   const differences = quote?.assumptions.filter(({ code }) => dataWarnings.includes(code)) ?? [];
   const yearWarning = planYear === undefined ? undefined : say.yearWarning(planYear, new Date());
@@ -90,7 +90,7 @@ export function OfferNotes({ query, quote }: { readonly query: Query; readonly q
   );
 }
 
-/** Returns the small print, without the warnings that go above the plans. */
+/** Returns the fine print, without the warnings that go above the plans. */
 export const listAssumptions = (query: Query, quote: Quote): string[] =>
   [say.source(quote.source) ?? [], listMethods(query, quote)].flat();
 

@@ -4,7 +4,7 @@ import { countPlans, t } from '../../messages/language.ts';
 import { toLevelName } from '../../messages/levels.ts';
 import { navigate, toHref } from '../../navigation/location.ts';
 import { Field } from '../../ui/field.tsx';
-import { Amount, Choices, Tick } from '../../ui/filters.tsx';
+import { Amount, Choices, FilterCheckbox } from '../../ui/filters.tsx';
 import { Sheet } from '../../ui/sheet.tsx';
 import { kinds, noFilters, readKind, toFeatureName } from './quotes.ts';
 import { useYears } from './years.ts';
@@ -41,7 +41,7 @@ export function OfferFilters({ query, quote }: { readonly query: Query; readonly
         <Amount query={query} name="deductibleMax" text={`${t('Deductible')}, $`} />
       </fieldset>
       <ul>
-        <Tick query={query} name="exchange" value="any" text={t('Include off-exchange plans')} />
+        <FilterCheckbox query={query} name="exchange" value="any" text={t('Include off-exchange plans')} />
       </ul>
       <KindChoice query={query} />
       <YearChoice quote={quote} />

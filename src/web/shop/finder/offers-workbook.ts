@@ -43,7 +43,7 @@ function listColumns(quote: Quote, asked: Asked): ItemColumn<QuoteItem>[] {
   const listFigures = (item: QuoteItem) => listOfferFigures(item, quote, asked);
   const listNotes = (item: QuoteItem) => [
     ...listFigures(item).flatMap(({ name, text, amount, notes }) => {
-      // A cell has only an amount that holds for the whole household.
+      // A cell shows only an amount that applies to the whole household. Anything else goes into the notes.
       const details = amount === undefined ? [[text, ...notes].join(' ')] : notes;
       return details.length === 0 ? [] : `${name}: ${details.join(', ')}.`;
     }),

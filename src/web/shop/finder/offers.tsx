@@ -3,7 +3,7 @@ import type { Quote, QuoteItem } from '../../../plan/types.ts';
 import { type Query, readPage } from '../../address/query.ts';
 import { countPlans, type Text, t } from '../../messages/language.ts';
 import { navigate, toHref } from '../../navigation/location.ts';
-import { Kept, Link } from '../../ui/parts.tsx';
+import { FrozenWhileBusy, Link } from '../../ui/parts.tsx';
 import { openSheet } from '../../ui/sheet.tsx';
 import { NoPlans } from './no-plans.tsx';
 import { OfferCard } from './offer-card.tsx';
@@ -20,7 +20,7 @@ export function Offers(props: {
   /** What the quote is for. It differs while the next one is loading. */
   readonly quoted: Query;
   readonly quote: Quote;
-  /** The plans that stand above the list. */
+  /** The plans that are shown above the list. */
   readonly picked: readonly QuoteItem[];
   readonly scale: number;
   readonly isBusy: boolean;
@@ -28,11 +28,11 @@ export function Offers(props: {
   const { query, quoted, quote, scale } = props;
   const { total } = quote;
   const filterCount = countFilters(query);
-  // A list that somebody has narrowed or sorted is whole, so that its first plan is the lowest.
-  const isAsAsked = countFilters(quoted) > 0 || readSort(quoted) !== 'expectedYearlyCost';
+  // A filtered or re-sorted list includes the picks, so that its first plan really is the lowest.
+  const isCustomized = countFilters(quoted) > 0 || readSort(quoted) !== 'expectedYearlyCost';
   // An off-exchange successor is in the list only on request.
   const listed = props.picked.filter(({ variant }) => variant !== '00' || quoted.has('exchange', 'any'));
-  const above = new Set(isAsAsked ? [] : listed.map(({ objectId }) => objectId));
+  const above = new Set(isCustomized ? [] : listed.map(({ objectId }) => objectId));
   const items = quote.items.filter(({ objectId }) => !above.has(objectId));
   const count = total - above.size;
   return (
@@ -69,11 +69,11 @@ export function Offers(props: {
       {items.length > 0 && (
         <div class="card">
           <ol class="offers" aria-labelledby="count">
-            <Kept isBusy={props.isBusy}>
+            <FrozenWhileBusy isBusy={props.isBusy}>
               {items.map((item) => (
                 <OfferCard key={item.objectId} query={query} quote={quote} item={item} scale={scale} />
               ))}
-            </Kept>
+            </FrozenWhileBusy>
           </ol>
           {items.length < count && <ShowMore query={query} />}
         </div>
@@ -108,7 +108,7 @@ function SortButton({ query }: { readonly query: Query }) {
 
 function ShowMore({ query }: { readonly query: Query }) {
   const show = () => {
-    // The keyboard goes on at the first new plan.
+    // Moves the focus to the first new plan.
     document.querySelector<HTMLElement>('ol.offers > :last-child input')?.focus({ preventScroll: true });
     navigate(toHref({ page: `${readPage(query) + 1}` }), 'replaceState');
   };

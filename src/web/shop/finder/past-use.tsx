@@ -3,7 +3,7 @@ import { t } from '../../messages/language.ts';
 import { Options } from '../../ui/options.tsx';
 import { pastUseTexts } from './summary.ts';
 
-/** The one question about health. Last year's care says more about next year's than the age does. */
+/** The only question about health. Last year's care predicts next year's better than age does. */
 export function PastUse(props: {
   readonly name: string;
   readonly label: string;

@@ -46,7 +46,7 @@ export function Picks(props: { readonly query: Query; readonly quote: Quote; rea
             key={item.objectId}
             {...props}
             item={item}
-            // The lowest cost says more than that no plan near it is safer.
+            // Shows the last rule: "lowest expected cost" says more than "lowest worst case near it".
             rule={t(rules[lowest.at(-1) ?? 'reducedSilver'])}
           />
         ))}

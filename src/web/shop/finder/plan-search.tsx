@@ -76,7 +76,7 @@ export function PlanSearch(props: Props) {
               ? t('Choose your insurer.')
               : describeMatches(matches)}
       </small>
-      {/* The insurer's button stays after a tap, and so keeps the keyboard's place. */}
+      {/* The chosen insurer's button stays, so that it keeps the focus. */}
       {[...insurers]
         .filter(([, plans]) => asksInsurer || plans === own)
         .sort(([a], [b]) => a.localeCompare(b))
@@ -89,7 +89,7 @@ export function PlanSearch(props: Props) {
             onClick={({ currentTarget }) => {
               setTapped(own ? undefined : name);
               setText('');
-              // The insurers above it go away, which may move it off the screen.
+              // The other insurers disappear, which may move this button off the screen.
               requestAnimationFrame(() => currentTarget.parentElement?.scrollIntoView({ block: 'nearest' }));
             }}
           >
@@ -110,7 +110,7 @@ export function PlanSearch(props: Props) {
   );
 }
 
-/** Returns a place once it is typed, so that no plans are loaded for its first letters. Part of a ZIP code is empty. */
+/** Debounces the place, so that no plans are loaded for its first letters. A partial ZIP code counts as empty. */
 function useFinished(place: string | undefined): string | undefined {
   const [paused, setPaused] = useState(place);
   useEffect(() => {

@@ -17,10 +17,10 @@ const load = () => import('./extras.ts');
 export function Programs(props: {
   readonly shopper: Shopper;
   readonly quote: Quote;
-  /** Whether the headline names the only program. */
-  readonly isSaid: boolean;
+  /** Whether the headline already names the only program. */
+  readonly isInHeadline: boolean;
 }) {
-  const { shopper, quote, isSaid } = props;
+  const { shopper, quote, isInHeadline } = props;
   const { people } = shopper;
   const [asked, setAsked] = useState('');
   const change = (
@@ -43,9 +43,9 @@ export function Programs(props: {
               has(at) && { hasNoProgram: true, ...(withoutCredit.includes(each) && { getsNoCredit: true }) },
           );
         return (
-          <Note key={code} {...(!isSaid && { text: describeMembers(members, has(0), program) })}>
+          <Note key={code} {...(!isInHeadline && { text: describeMembers(members, has(0), program) })}>
             {isLeftOut && !findNoPlans(quote) && t('Prices are only for the others.')}{' '}
-            {isSaid ? (
+            {isInHeadline ? (
               t('The program decides who qualifies.')
             ) : (
               <>
@@ -56,7 +56,7 @@ export function Programs(props: {
                 <span class="screen">{' ·'}</span>
               </>
             )}{' '}
-            {/* Only the Medicaid of adults has a work requirement, so the reason matters for no other program. */}
+            {/* Only adult Medicaid has a work requirement, so other programs need no reason. */}
             <button
               type="button"
               class="link"

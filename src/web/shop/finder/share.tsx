@@ -11,7 +11,7 @@ import { CopyLink } from './copy-link.tsx';
 export function Share({ query, quote }: { readonly query: Query; readonly quote: Quote }) {
   const visitor = readVisitor();
   const maySave = maySee('professionals', visitor) && !isFramed;
-  // Anybody may be a broker on a published site. Until they open a client, the workbook is under "Save household".
+  // On a published site, anybody may be a broker. Until they open a client, the workbook is under "Save household".
   const isBroker = !isFramed && (visitor.isSignedIn || query.has('client'));
   return (
     <div class="keep row screen">

@@ -1,4 +1,4 @@
-/** Words the situations in which choosing a plan is not the first thing to do. */
+/** Headlines for the situations in which choosing a plan is not the first thing to do. */
 
 import { findToday } from '../../../lib/days.ts';
 import { toMoney } from '../../../plan/care/cost-sharing.ts';
@@ -19,7 +19,7 @@ import { readStart } from './start-date.ts';
 export const readSituation = (query: Query, quote: Quote): Situation =>
   findSituation(toRequest(query), quote, readStart(query, quote.state));
 
-/** Returns undefined if the plans or the income lead. */
+/** Returns undefined if the headline should be about the plans or the income instead. */
 export function concludeSituation(query: Query, quote: Quote, situation: Situation): Headline | undefined {
   if (situation.kind === 'program') return concludeProgram(situation, quote);
   if (situation.kind === 'job-offer') return concludeOffer(situation.offer, readShopper(query));

@@ -17,7 +17,10 @@ export const toFirstDay = ({ planYear, months = 12 }: Pick<Quote, 'planYear' | '
 export const readStart = (query: Query, state: string): CoverageStart =>
   findCoverageStart(state, new Date(), readShopper(query).coverageEnds);
 
-/** Returns the shopper's choice while it is possible, or else the earliest start. Another plan year counts in full. */
+/**
+ * Returns the shopper's choice if it is still possible, or else the earliest start. Any other plan year starts on January
+ * 1.
+ */
 export function chooseStart({ choices, earliest }: CoverageStart, chosen?: Day, planYear?: number): Day {
   const days = [...choices.filter((day) => day === chosen), earliest];
   return days.find((day) => toYear(day) === (planYear ?? toYear(day))) ?? `${planYear}-01-01`;
@@ -31,7 +34,7 @@ export function findRenewalYear(currentPlan: string | null | undefined): number 
 /** What the next request depends on, and only a quote can tell. */
 interface Facts {
   state: string;
-  /** Whether the current plan does not renew. Undefined until a quote had the renewal. */
+  /** Whether the current plan is discontinued. Undefined until a quote has included the renewal. */
   isPlanLost?: boolean;
   /** Whether the current plan shows something about the household, such as tribal membership. */
   carriesOver?: boolean;
@@ -49,8 +52,8 @@ export function recallFacts(query: Query): Facts {
 }
 
 /**
- * Asks for a quote from the shopper's first day of coverage. The first request guesses that HealthCare.gov's dates hold and
- * that their year has plans, so that it need not wait for another. Only a wrong guess takes a second one.
+ * Requests a quote from the shopper's first day of coverage. To save a round trip, the first request assumes that
+ * HealthCare.gov's dates apply and that their year has plans. A second one follows only if that was wrong.
  */
 export async function askFromStart(
   query: Query,

@@ -7,7 +7,7 @@ import { HouseholdForm } from './household-form.tsx';
 
 const example = { premiums: 1_800, expected: 3_400, badYear: 6_200, worstCase: 9_000 };
 
-/** The first view, and where a link with a wrong value leads. */
+/** The first view, also shown for an invalid link. */
 export function Start(props: { readonly query: Query; readonly refusal?: string }) {
   useTitle(t('Find a health plan'));
   return (

@@ -56,7 +56,7 @@ export function describeShopper(query: Query, quote: Quote | undefined): string 
     previousIncome !== undefined && t('{amount} the year before', { amount: toMoney(previousIncome) }),
     jobOffer && t('Job offer'),
     coverageEnds && t('Covered until {day}', { day: toDayName(coverageEnds, 'short') }),
-    // A public program has its own start.
+    // Shown only if someone needs a plan, because public programs have their own start dates.
     quote?.people.some(({ isQuoted, program }) => isQuoted && program === 'none') &&
       (quote.months ?? 12) < 12 &&
       t('From {day}', { day: toDayName(toFirstDay(quote), 'short') }),

@@ -7,7 +7,7 @@ import { Note } from '../../ui/note.tsx';
 import { Link } from '../../ui/parts.tsx';
 import { readStart, toFirstDay, toYear } from './start-date.ts';
 
-/** What it takes to get coverage from the quote's first day. It decides for nobody whether they qualify. */
+/** Explains what is required for coverage from the quote's first day. It does not decide who qualifies. */
 export function Timing({ query, quote }: { readonly query: Query; readonly quote: Quote }) {
   const { reason, earliest, choices, loss } = readStart(query, quote.state);
   if (toYear(earliest) !== quote.planYear) return null;

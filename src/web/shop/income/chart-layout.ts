@@ -17,7 +17,7 @@ import type { Stop } from './stops.ts';
 
 export interface Chart extends Frame {
   readonly stops: readonly Stop[];
-  /** The stop that the slider is at, and what its label says. */
+  /** The slider's current stop, and its label. */
   readonly mark: { readonly stop: Stop; readonly text: string };
   readonly ages: readonly number[];
 }
@@ -52,13 +52,13 @@ export function layOut(chart: Chart) {
   ];
   const listPlaces = (text: string, point: Point, distances: readonly number[]) =>
     surround(chart, text, point, distances).filter(({ y }) => y >= ceiling && y + lineHeight <= bottom);
-  // The mark always gets its label, if need be on top of the line.
+  // The mark always gets a label, even if it must cover the line.
   const places = listPlaces(mark.text, dot, [10, 18, 28, 40, 52]);
   const prices = [places.find((label) => !touches(label, taken)) ?? places[0] ?? []].flat();
   for (const stop of listNotable(stops, most)) {
     const text = toDollars(stop.netPremium);
     if (stop.range === mark.stop.range && text === toDollars(mark.stop.netPremium)) continue;
-    // In the next zone, a price would seem to be that zone's.
+    // A label must stay in its own zone, or it would look like the next zone's price.
     const zone = zones.findLast(({ range }) => range.from <= stop.range.from);
     const label = listPlaces(text, toPoint(stop), [5, 10, 16, 24]).find(
       (each) =>
@@ -94,16 +94,16 @@ function surround(frame: Frame, text: string, [x, y]: Point, distances: readonly
 }
 
 /** A step of this share of the highest price is a jump. */
-const leastJump = 0.05;
+const minJump = 0.05;
 
-/** Returns the stops whose price is worth a label: each side of a jump, and the end. A flat range has it in the middle. */
+/** Returns the stops whose price gets a label: both sides of a jump, and the end. A flat range is labeled in the middle. */
 function listNotable(stops: readonly Stop[], most: number): Stop[] {
   const notable = stops.filter(({ netPremium, range }, at) => {
     if (netPremium === undefined) return false;
     const isJump = (other: Stop | undefined) =>
       other !== undefined &&
       other.range !== range &&
-      Math.abs((other.netPremium ?? Infinity) - netPremium) > leastJump * most;
+      Math.abs((other.netPremium ?? Infinity) - netPremium) > minJump * most;
     return isJump(stops[at - 1]) || isJump(stops[at + 1]) || at === stops.length - 1;
   });
   const toMiddle = (stop: Stop) => {

@@ -59,7 +59,7 @@ export function IncomeChart(props: Pick<Chart, 'stops' | 'mark' | 'ages'> & { re
         <path class="guide" d={guides.join('')} />
         <path class="pointer" d={toPath(pointers)} />
         <path d={toPath(lines)} />
-        {/* Without a price, the mark is an open ring on the axis, which a filled dot would turn into $0. */}
+        {/* Without a price, the mark is an open ring on the axis. A filled dot there would read as $0. */}
         <circle class={hasPrice ? undefined : 'open'} cx={dot[0]} cy={dot[1]} r={hasPrice ? 7 : 4} />
         {labels.map(({ text, x, y, isPrice }, at) => (
           <text key={`${at} ${text}`} class={isPrice ? 'amount' : undefined} x={x} y={y + 12}>

@@ -1,4 +1,4 @@
-/** What to say first if a limit of the tax credit is a household's main news. It needs only an ordinary quote. */
+/** The headline for a household whose income is near a limit of the tax credit. It needs only an ordinary quote. */
 
 import { toMoney } from '../../../plan/care/cost-sharing.ts';
 import { roundToTen } from '../../../plan/money.ts';
@@ -9,14 +9,17 @@ import { t } from '../../messages/language.ts';
 import type { Headline } from '../../ui/band.tsx';
 
 export interface IncomeConclusion extends Headline {
-  /** The one of the quote's `assumptions` that it says in other words, together with `IncomeNote`. */
+  /** The note in the quote's `assumptions` that this headline and `IncomeNote` replace. */
   readonly replaces: AssumptionCode;
 }
 
-/** Up to this share of the floor, income that somebody forgot to count may well close the distance. */
+/**
+ * Within this share of the minimum income for a credit, income that someone forgot to count may well make up the
+ * difference.
+ */
 const withinReach = 0.2;
-/** In dollars, for all months. A smaller credit is not the main news, and keeps its note. */
-const leastStake = 500;
+/** In dollars, for all months. A smaller credit gets only a note, not the headline. */
+const minCreditForHeadline = 500;
 
 /** The code says which values a note has. */
 const findValues = <Code extends AssumptionCode>(notes: readonly Note[], code: Code) =>
@@ -65,12 +68,12 @@ function concludeNearLimit({
   const found = findValues(assumptions, replaces);
   if (found?.credit === undefined) return undefined;
   const { distance, limit, credit } = found;
-  // The step has the credit of the whole household, which may have a second plan.
+  // This step has the whole household's credit, part of which may go to a second plan.
   const whole = subsidy?.steps.find(({ code }) => code === 'credit')?.values?.['credit'];
   const elsewhere = Number(whole ?? credit) - credit;
   const firstDay = `${planYear}-${`${13 - months}`.padStart(2, '0')}-01`;
   const most = findRepayment(credit + elsewhere, firstDay);
-  if (most < leastStake) return undefined;
+  if (most < minCreditForHeadline) return undefined;
   // A cheap plan cannot use all of the credit, and only what was paid out is repaid.
   const least = findRepayment(
     Math.min(credit, ...picks.map(({ item }) => item.credit)) + elsewhere,
@@ -99,7 +102,7 @@ export function warnOfRepayment(distance: number, limit: number, least: number, 
 function concludeOverLimit({ assumptions, months = 12 }: Quote): IncomeConclusion | undefined {
   const replaces = 'over-income-limit';
   const found = findValues(assumptions, replaces);
-  if (found?.credit === undefined || months * found.credit < leastStake) return undefined;
+  if (found?.credit === undefined || months * found.credit < minCreditForHeadline) return undefined;
   return {
     replaces,
     title: t('You’re {distance} over the limit for a tax credit.', { distance: toMoney(found.distance) }),

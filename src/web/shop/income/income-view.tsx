@@ -73,7 +73,7 @@ const smallPrint: readonly string[] = [
 function Answer(props: { readonly quote: Quote; readonly request: QuoteRequest; readonly query: Query }) {
   const { quote, request, query } = props;
   const { byIncome: plans = [], subsidy, assumptions } = quote;
-  // A plan that the shopper came from is first. Otherwise, only a silver plan shows every limit.
+  // Starts with the plan that the shopper came from or else a silver plan, the only level that shows every limit.
   const [chosen, choose] = useState(quote.items.length > 0 ? 0 : Math.max(0, plans.findIndex(isSilver)));
   const plan = plans[chosen];
   if (plan === undefined) {

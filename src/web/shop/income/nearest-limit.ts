@@ -1,4 +1,4 @@
-/** Concludes from the limit that is nearest to a household's income, among those that matter in one plan. */
+/** Builds the headline from the income limit nearest to the household's income, among those that affect one plan. */
 import { toDollars, toMoney } from '../../../plan/care/cost-sharing.ts';
 import type { IncomeRange, PlanByIncome, Quote } from '../../../plan/types.ts';
 import { say, t } from '../../messages/language.ts';

@@ -1,4 +1,4 @@
-/** The incomes at which the slider stops. The quote has an exact price for each, so sliding asks for nothing. */
+/** The incomes at which the slider stops. The quote has an exact price for each, so sliding needs no requests. */
 import type { IncomeRange } from '../../../plan/types.ts';
 
 export interface Stop {
@@ -12,7 +12,7 @@ export interface Stop {
 /** How far the axis reaches beyond the outer limits, as shares of the last one. "Coverage gap" needs more than "No credit". */
 const [before, after] = [0.22, 0.18];
 
-/** Prices are flat beyond the outer limits, so an `own` income far out is drawn at the edge, and squeezes nothing. */
+/** Prices are flat beyond the outer limits, so a distant `own` income is drawn at the edge instead of compressing the axis. */
 export function listStops(ranges: readonly IncomeRange[], own: number | undefined): Stop[] {
   const [first, last] = [ranges[1]?.from ?? 0, ranges.at(-1)?.from ?? 0];
   const all = ranges.flatMap((range) =>

@@ -7,7 +7,7 @@ import { IncomeChart } from './chart.tsx';
 import { describeNoPrice, describeRange } from './range-words.ts';
 import { listStops, moveTo } from './stops.ts';
 
-/** The chart with its slider. An income that is tried stays here: it changes neither the household nor the address. */
+/** The chart with its slider. Trying an income changes neither the household nor the address. */
 export function TryIncome(props: {
   readonly plan: PlanByIncome;
   readonly income: number | undefined;
@@ -44,7 +44,7 @@ export function TryIncome(props: {
         aria-valuetext={[result, ...details].join('. ')}
         onInput={({ currentTarget }) => {
           const next = moveTo(stops, stop, currentTarget.valueAsNumber);
-          // If the stop stays the same, nothing renders, and the thumb would be left between two.
+          // Snaps the thumb by hand: if the stop is unchanged, nothing renders, and it would stay between two stops.
           currentTarget.valueAsNumber = next.at;
           setTried(next.income);
         }}

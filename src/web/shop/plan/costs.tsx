@@ -11,7 +11,7 @@ import { listFigures, noteCovered } from './figures.ts';
 
 const inBar: readonly Figure['term'][] = ['expectedCost', 'badYear', 'worstCase'];
 
-/** A plan's main amounts, and its year as the bar. */
+/** A plan's main amounts, and its cost bar. */
 export function Costs(props: {
   readonly query: Query;
   readonly plan: Plan;

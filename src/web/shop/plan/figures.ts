@@ -29,7 +29,7 @@ function toFigure(name: string, term: TermName, amount: number | undefined, note
   return { name, term, amount, text: amount === undefined ? t('Unknown') : toDollars(amount), notes };
 }
 
-/** A family may have only an amount for each person. */
+/** For a family, a plan may state only a per-person amount. */
 function toLimit(
   name: string,
   term: TermName,

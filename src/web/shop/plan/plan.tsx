@@ -188,7 +188,10 @@ function Actions({ query, id }: PlanProps) {
   );
 }
 
-/** Titles are in the browser's history, and insurers put the variant in a plan's name. Undefined without a shopper. */
+/**
+ * Returns the on-exchange variant's name for the page title, which goes into the browser's history. Other variants' names
+ * can reveal an income. Undefined without a shopper.
+ */
 function usePublicName(query: Query, id: string): string | undefined {
   const publicId = isQuoted(query) ? hideVariant(id) : undefined;
   const found = useLoaded(

@@ -11,7 +11,7 @@ export const listMajorNotes = (offer: QuotedPlan): string[] =>
     item: { ...offer.item, notes: offer.item.notes?.filter((note) => !isMinor(note)) },
   });
 
-/** Says why the amounts below may not hold: the given reasons, and that a plan is made up. */
+/** Warns that the amounts below may be wrong: for the given reasons, or because a plan is fictional. */
 export function Warnings(props: { readonly plans: readonly Plan[]; readonly texts: readonly string[] }) {
   const isFictional = props.plans.some(({ attributes }) => isYes(attributes?.['fictional']));
   return (

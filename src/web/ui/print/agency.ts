@@ -16,7 +16,7 @@ export interface Agency extends Letterhead {
   readonly logo?: string | undefined;
 }
 
-/** Released versions remembered the agent for the whole host. */
+/** The agent's key has no site prefix, because released versions stored it for the whole host. */
 export const storageNames = {
   name: toStorageName('agency'),
   phone: toStorageName('agency-phone'),
@@ -49,7 +49,7 @@ function remember(field: keyof Letterhead, text: string): boolean {
   }
 }
 
-/** Another agency gets none of the operator's logo, phone number and email address. */
+/** A broker's own agency does not inherit the operator's logo, phone number or email address. */
 function toAgency(typed: Letterhead): Agency {
   const [name, phone, agent] = [typed.name.trim(), typed.phone.trim(), typed.agent.trim()];
   if (name !== '') return { name, phone, agent };

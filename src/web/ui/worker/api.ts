@@ -90,7 +90,7 @@ export class FilesApi {
       const texts = (await response.text()).split('\n').filter(Boolean);
       const answers = texts.map((text) => JSON.parse(text) as Schemas['ImportLine']);
       if (answers.at(-1)?.status === 401) throw new SignedOutError('You are signed out.');
-      // The API has processed none of the lines after one with such a status.
+      // After a line with one of these statuses, the API processes no further lines.
       const isWhole =
         answers.length === lines.length && !answers.some(({ status }) => [408, 503].includes(status));
       return isWhole ? answers : undefined;
@@ -134,7 +134,7 @@ export class SinglePlans implements StoredPlans {
         stored: response.ok ? await response.text() : undefined,
       }),
       {},
-      // No plan can have such an id: the import will say so.
+      // A 400 means an invalid ID, which the import itself will report.
       [400, 404],
     );
     if (found.stored === undefined) return undefined;
@@ -150,14 +150,14 @@ export class SinglePlans implements StoredPlans {
   }
 
   async readSources(market: MarketName) {
-    // With 400, no market can have such a name.
+    // A 400 means that no market can have this name.
     return (
       (await this.#api.get<Schemas['MarketDeclaration']>(toMarketPath(market), {}, [400, 404]))?.sources ?? []
     );
   }
 
   async #list(filters: Readonly<Record<string, string>>): Promise<string[]> {
-    // Lists come from the search index. An export begins with a token for all writes so far.
+    // Lists come from the search index, which may lag. An export's `Change-Token` makes them wait for all writes so far.
     const readToken = async ({ headers, body }: Response) => {
       await body?.cancel();
       return headers.get('change-token') ?? '';

@@ -9,7 +9,7 @@ export const notLoaded = 'The file tools could not be loaded. Reload the page.';
 export const toRequest = <Name extends keyof Tasks>(name: Name, input: Parameters<Tasks[Name]>[0]) =>
   ({ name, input, connection: { url: baseUrl, token: readToken() ?? '' } }) as Request;
 
-/** Runs a task that leaves nothing behind in a worker of its own, so that an import can go on meanwhile. */
+/** Runs a stateless task in its own worker, so that an import can continue meanwhile. */
 export function askWorker<Name extends keyof Tasks>(
   name: Name,
   input: Parameters<Tasks[Name]>[0],

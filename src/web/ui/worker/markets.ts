@@ -19,7 +19,7 @@ export async function compareMarkets(
   const declared = new Set(declarations.map(toKey));
   const changed: Declaration[] = [];
   const former: Declaration[] = [];
-  // A table withdraws the sources of a market for good.
+  // Includes withdrawals that no declaration follows: importing a table clears a market's sources for good.
   for (const declaration of [...declarations, ...withdrawals.filter((each) => !declared.has(toKey(each)))]) {
     const { market, body } = declaration;
     const stored = (await api.get<MarketDeclaration>(toMarketPath(market))) ?? {};

@@ -1,7 +1,4 @@
-/*
- * Converts files beside the page, which stays usable meanwhile. The bundle of this file is loaded only when somebody
- * needs it.
- */
+/** The worker that converts files, so that the page stays responsive. Its bundle is loaded on first use. */
 
 import { toReason } from '../../../lib/error-reason.ts';
 import { ExplainedError } from '../../../lib/explained-error.ts';
@@ -27,12 +24,12 @@ import { FilesApi, SignedOutError, SinglePlans, toRevision } from './api.ts';
 import { compareMarkets } from './markets.ts';
 import { type MarketWrites, type Saved, Saving, Writes } from './writes.ts';
 
-/** How the page asks, and what it gets. */
+/** The tasks that the page can request, with their inputs and results. */
 export interface Tasks {
   /** Says what files would change. */
   check(input: {
     readonly files: readonly File[];
-    /** Whether also plans are changed that somebody else has changed. */
+    /** Whether to overwrite other people's changes. */
     readonly overwrites: boolean;
     /** Whether services that a file lacks are removed. */
     readonly removesMissing: boolean;
@@ -41,9 +38,9 @@ export interface Tasks {
     /** Whether implausible values are correct. */
     readonly isConfirmed: boolean;
   }): Checked;
-  /** Writes what `check` has found, or what is left of it. */
+  /** Writes the changes that `check` found, or those that remain. */
   save(input: object): Saved;
-  /** Writes what was there before `save`. */
+  /** Restores what was stored before `save`. */
   undo(input: object): Saved;
   /** Writes the plans of a list to a workbook. */
   download(input: { readonly query: string }): Downloaded;
@@ -66,7 +63,7 @@ export interface Stopped {
   readonly review: Review;
 }
 
-/** A plan that would change, or whose file says something that is not done. */
+/** A plan that would change, or that has changes that will not be applied. */
 export interface CheckedPlan extends Pick<Decision, 'kind' | 'objectId'> {
   readonly name: string;
   readonly changes: readonly ChangeLine[];
@@ -107,7 +104,7 @@ export type Request = {
   };
 }[keyof Tasks];
 
-/** How many plans are done, or the end of a task. A failure has a result, too, if something was saved. */
+/** A progress count, or the end of a task. A failure also has a result if something was saved. */
 export type Response =
   | { readonly progress: number }
   | { readonly result?: unknown; readonly error?: string; readonly isSignedOut?: boolean };
@@ -228,7 +225,7 @@ function listFiles({ name, input }: Request): readonly File[] {
   return name === 'check' ? input.files : [];
 }
 
-/** Whether browsers still read files: not if they were saved or removed since they were chosen. */
+/** Whether the files can still be read. Browsers refuse if a file was saved or removed after it was chosen. */
 async function areReadable(files: readonly File[]): Promise<boolean> {
   const beginnings = files.map((file) => file.slice(0, 1).arrayBuffer());
   return (await Promise.allSettled(beginnings)).every(({ status }) => status === 'fulfilled');

@@ -18,7 +18,7 @@ export interface Write {
 export interface Saved {
   readonly saved: number;
   readonly refused: readonly { readonly label: string; readonly reason: string }[];
-  /** Plans that were not tried, because somebody has stopped it. */
+  /** How many plans were not tried, because the user stopped the save. */
   readonly left: number;
   /** Whether the markets are declared, too. */
   readonly isComplete: boolean;
@@ -86,7 +86,7 @@ export class Saving {
   #running: Promise<Saved> | undefined;
   isStopped = false;
 
-  /** @param isStrict as in `FilesApi.import`: what was stored before must remain possible */
+  /** @param isStrict as in `FilesApi.import`. False for an undo, which must be able to restore anything that was stored. */
   constructor(
     api: FilesApi,
     writes: Writes,

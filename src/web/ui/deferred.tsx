@@ -1,17 +1,17 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
-/** A wide screen has room for more than the first part, and is seldom slow. */
+/** Only phones defer. A wide screen shows more at once, and is seldom slow. */
 const phone = matchMedia('screen and (max-width: 60rem)');
 
-/** After these, somebody may need the content. */
-const needs = ['scroll', 'keydown', 'beforeprint'];
+/** The events after which the content must be shown at once. */
+const revealEvents = ['scroll', 'keydown', 'beforeprint'];
 
 /**
- * Content that a phone draws after its first screen. With each new `of`, it keeps its elements and its height, and the
- * browser skips it, until it is no longer busy and a frame has been drawn. It does not wait if it can be seen or is in use.
+ * Content that a phone renders after its first screen. Whenever `of` changes, it keeps its elements and its height, and the
+ * browser skips it until loading has ended and a frame has been drawn. It does not wait if it is visible or in use.
  */
-export function Later(props: {
+export function Deferred(props: {
   readonly of: string;
   readonly isBusy: boolean;
   /** Whether its first content must be there at once. */
@@ -30,20 +30,20 @@ export function Later(props: {
     const show = () => setDue(of);
     if (!isWaiting) return show();
     let timer: ReturnType<typeof setTimeout> | undefined;
-    // What has queued up during the first frame, such as a tap, goes first.
+    // The timeout lets events from the first frame, such as a tap, run first.
     const showSoon = () => {
       timer = setTimeout(show);
     };
-    // The first callback comes just before the frame, which needs this layout anyway.
+    // Measuring here is free: the callback runs just before the frame, which needs the layout anyway.
     let frame = requestAnimationFrame(() => {
       if ((element.current?.getBoundingClientRect().top ?? 0) < innerHeight) show();
       else if (!isBusy) frame = requestAnimationFrame(showSoon);
     });
-    for (const type of needs) addEventListener(type, show);
+    for (const type of revealEvents) addEventListener(type, show);
     return () => {
       cancelAnimationFrame(frame);
       clearTimeout(timer);
-      for (const type of needs) removeEventListener(type, show);
+      for (const type of revealEvents) removeEventListener(type, show);
     };
   }, [of, isBusy, isDue, isWaiting]);
   return (
