@@ -1,6 +1,7 @@
 import { expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { priceCare, sumCareCost } from './care-cost.ts';
+import { priceYear } from '../drugs/price-year.ts';
+import { sumCareCost } from './care-cost.ts';
 
 const terms = (deductibleApplies, more) => ({ covered: true, deductibleApplies, ...more });
 const limits = {
@@ -29,6 +30,11 @@ const use = (service, dollars, count = 1, days = 1) => ({
   count,
   days,
 });
+function priceCare(plan, care) {
+  const { cost, unknownService } = priceYear(plan, care, [], undefined);
+  return unknownService === undefined ? cost : { unknownService };
+}
+
 const price = (...care) => priceCare({ limits, benefits }, care);
 
 test.each([

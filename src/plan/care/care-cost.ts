@@ -174,23 +174,6 @@ export class CareLedger {
 }
 
 /**
- * If the plan does not say what a service costs, returns that service instead.
- *
- * @param care one list for each person who enrolls, even if it is empty
- */
-export function priceCare(
-  plan: Pick<PlanCard, 'limits' | 'benefits'>,
-  care: readonly (readonly Use[])[],
-): CareCost | { readonly unknownService: string } {
-  const ledger = new CareLedger(plan, care.length);
-  for (const uses of care) {
-    ledger.nextPerson();
-    for (const use of uses) if (!ledger.add(use)) return { unknownService: use.service };
-  }
-  return ledger.cost;
-}
-
-/**
  * Pays for the next visit, and for up to `most` visits in all while they cost the same, so that the work does not grow
  * with `count`. Returns how many it has paid for.
  */

@@ -67,8 +67,6 @@ const services = [
   ['orthodontia-child', 'Orthodontia for children', 'braces, orthodontist'],
 ] as const;
 
-export type NamedServiceCode = (typeof services)[number][0];
-
 export const namedServices: readonly NamedService[] = services.map(([code, name, words]) => ({
   code,
   name,

@@ -1,10 +1,10 @@
 /** The API's notes about drugs. The page says the same from their values, so it does not download these. */
 import type { Note, QuotedDrug } from '../types.ts';
 import { nameDrug } from './notes.ts';
-import { type CostUnknownReason, changeSentences, type DrugChange, explainChange } from './wording.ts';
+import { changeSentences, type DrugChange, explainChange } from './wording.ts';
 
 /** These follow the sentence that says that the cost is unknown. */
-const costUnknownSentences: Record<CostUnknownReason, string> = {
+const costUnknownSentences: Record<NonNullable<QuotedDrug['costUnknownReason']>, string> = {
   'needs-price': 'Add the full price of one fill.',
   'needs-generic-price': "It depends on the generic's price. Add the generic instead, with its price.",
   'unknown-tier': "The name of its tier does not say which of the plan's prices applies.",

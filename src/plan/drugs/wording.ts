@@ -9,17 +9,6 @@ export const coverageLabels = {
   unknown: 'Coverage unknown',
 } as const satisfies Record<QuotedDrug['coverage'], string>;
 
-export type CostUnknownReason = NonNullable<QuotedDrug['costUnknownReason']>;
-
-/** For a line below a drug. */
-export const costUnknownLabels = {
-  'needs-price': 'The cost depends on its full price',
-  'needs-generic-price': 'To see the cost, add the generic with its price',
-  'unknown-tier': 'We cannot tell what this tier costs',
-  'unknown-cost-sharing': 'The plan gives no price for this tier',
-  'unknown-coverage': 'Check the insurer’s drug list',
-} as const satisfies Record<CostUnknownReason, string>;
-
 export const changeSentences = {
   lost: '{name} is no longer covered in {year}.',
   keptAsGeneric: 'In {year}, only the generic of {name} is covered.',

@@ -404,10 +404,6 @@ export interface Texts {
   "step therapy": {  };
   "quantity limit": {  };
   "Listed as {name}": { name: string | number };
-  "The cost depends on its full price": {  };
-  "To see the cost, add the generic with its price": {  };
-  "We cannot tell what this tier costs": {  };
-  "The plan gives no price for this tier": {  };
   "Check the insurer’s drug list": {  };
   "{name}, person {number}": { name: string | number; number: string | number };
   "Add drug prices": {  };
