@@ -27,7 +27,7 @@ function check(plans, { limits, store, after = (_checks) => {} } = {}) {
   return listen(() => checks.end(store));
 }
 
-const dearer = (number) =>
+const withRisingCost = (number) =>
   makeVariants(
     inVariants(['05'], (plan) => Object.assign(plan.benefits[0], { copay: 75 })),
     { number },
@@ -42,12 +42,14 @@ const summary = (plans) => `Checks: ${plans} against the law, and 0 plans only u
 const byVariant = (a, b) => a.objectId.slice(-7).localeCompare(b.objectId.slice(-7));
 
 test('each plan is named once, even if its variants are scattered', async () => {
-  const plans = [...dearer(1), ...makeVariants(undefined, { number: 2 }), ...dearer(3)].sort(byVariant);
+  const plans = [...withRisingCost(1), ...makeVariants(undefined, { number: 2 }), ...withRisingCost(3)].sort(
+    byVariant,
+  );
   expect(await check(plans)).toEqual([...named(1), ...named(3), summary('2 plans')]);
 });
 
 test('variants that cannot wait in memory are checked by themselves, and that is said', async () => {
-  const plans = [...dearer(1), ...dearer(2)].sort(byVariant);
+  const plans = [...withRisingCost(1), ...withRisingCost(2)].sort(byVariant);
   expect(await check(plans, { limits: { waitingBytes: 0, lookups: 0 } })).toEqual([
     expect.stringMatching(/^Checked \d+ plans without some variants/),
   ]);
@@ -56,7 +58,7 @@ test('variants that cannot wait in memory are checked by themselves, and that is
 test('the screen shows 20 plans, the illegal ones first, and a file has all', async () => {
   const odd = inVariants(['06'], setLimits({ familyOutOfPocketLimit: 3100 }));
   const unusual = Array.from({ length: 30 }, (_, at) => makeVariants(odd, { number: 10 + at }));
-  const lines = await check([...unusual.flat(), ...dearer(1)]);
+  const lines = await check([...unusual.flat(), ...withRisingCost(1)]);
   expect(lines.slice(0, 2)).toEqual(named(1));
   expect(lines).toHaveLength(41);
   expect(lines.at(-1)).toEndWith(`30 plans only unusual. These are warnings. For all findings, see ${list}.`);
@@ -79,7 +81,7 @@ test('variants that the files lack are read from the store', async () => {
     },
   });
   const store = { api: { url: server.url.origin, newToken: async () => 'token', renewable: false }, signal };
-  const [, , , , silver73, silver87, silver94] = dearer(1);
+  const [, , , , silver73, silver87, silver94] = withRisingCost(1);
   expect(await check([silver87])).toEqual([]);
   expect(await check([silver87], { store })).toEqual([...named(1), summary('1 plan')]);
   expect(await check([silver87], { store, after: (checks) => checks.delete(silver73.objectId) })).toEqual([]);
@@ -94,7 +96,7 @@ test('variants that the files lack are read from the store', async () => {
 test('publish names the plan, and succeeds', async () => {
   await Bun.write(
     input,
-    dearer(1)
+    withRisingCost(1)
       .map((plan) => JSON.stringify(plan))
       .join('\n'),
   );

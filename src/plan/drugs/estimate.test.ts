@@ -170,7 +170,7 @@ describe('an estimate', () => {
     expect(Math.abs(quoteFor(taker, other).expectedCareCost - apart)).toBeLessThanOrEqual(1);
   });
 
-  test('takes the dearer of two tiers, and gives both amounts', () => {
+  test('takes the more expensive of two tiers, and gives both amounts', () => {
     const list = [
       [thinnerBrand, 'GENERIC'],
       [thinnerBrand, 'NON-PREFERRED-BRAND'],

@@ -4,7 +4,7 @@ import { groupBy } from '../../lib/group-by.ts';
 import type { DrugLists } from '../types.ts';
 import type { Catalog } from './catalog.ts';
 import type { GenericLevel } from './second-generic.ts';
-import { chooseDearest, findTierKinds, type TierKind } from './tier-kinds.ts';
+import { chooseMostExpensive, findTierKinds, type TierKind } from './tier-kinds.ts';
 import {
   findGenericLevel,
   findTierPrice,
@@ -71,7 +71,7 @@ export function openLists(stored: DrugLists): ListsByPlan {
       }
       return tiers.length === 1
         ? kinds.get(tiers[0] ?? '')
-        : chooseDearest(tiers.map((tier) => kinds.get(tier)));
+        : chooseMostExpensive(tiers.map((tier) => kinds.get(tier)));
     };
     const list = { date, isPartial, lacksYears, find, findKind };
     for (const planId of planIds) byPlan.set(planId, list);

@@ -2,7 +2,7 @@
 import type { CatalogDrug } from './catalog.ts';
 import { byGenericPrice, findRank, isExclusion, isFree, readTier } from './tiers.ts';
 
-/** From the cheapest to the dearest. */
+/** From the cheapest to the most expensive. */
 const kinds = ['free', 'generic', 'preferred-brand', 'non-preferred-brand', 'specialty'] as const;
 export type DrugKind = (typeof kinds)[number];
 
@@ -14,7 +14,7 @@ export interface TierKind {
   readonly isSecondGeneric?: boolean | undefined;
 }
 
-/** The dearest kind that a name has wins. */
+/** The most expensive kind that a name has wins. */
 const kindsByWords: readonly (readonly [RegExp, TierKind])[] = [
   [/medical|chemo/, { kind: 'specialty', other: 'non-preferred-brand' }],
   [/specialty/, { kind: 'specialty' }],
@@ -32,7 +32,7 @@ export function readKind(name: string): TierKind | undefined {
 
 const unsureGeneric: TierKind = { kind: 'generic', other: 'preferred-brand' };
 /** In a plan with one price for generics, a second tier of them may cost as much as a brand. */
-const dearerGeneric: TierKind = { ...unsureGeneric, isSecondGeneric: true };
+const secondGeneric: TierKind = { ...unsureGeneric, isSecondGeneric: true };
 
 /** @param listDrugs returns the drugs of a tier that the catalog knows. Only a list with numbered tiers needs them. */
 export function findTierKinds(
@@ -41,7 +41,7 @@ export function findTierKinds(
 ): ReadonlyMap<string, TierKind | undefined> {
   const found = new Map(names.map((name) => [name, readKind(name)]));
   const generics = names.filter((name) => found.get(name)?.kind === 'generic').sort(byGenericPrice);
-  for (const name of generics.slice(1)) found.set(name, dearerGeneric);
+  for (const name of generics.slice(1)) found.set(name, secondGeneric);
 
   const isOpen = (name: string) => found.get(name) === undefined && !isExclusion(readTier(name));
   for (const name of names) if (isOpen(name) && findRank(name) === 0) found.set(name, { kind: 'free' });
@@ -65,7 +65,7 @@ function guessByDrugs(tiers: readonly (readonly CatalogDrug[])[]): TierKind[] | 
   const preferred = tiers.findIndex((drugs) => countCommonBrands(drugs) >= minCommonBrands);
   if (preferred < 0) return undefined;
   return tiers.map((drugs, at): TierKind => {
-    if (at < preferred) return at === 0 ? { kind: 'generic' } : dearerGeneric;
+    if (at < preferred) return at === 0 ? { kind: 'generic' } : secondGeneric;
     if (at === preferred) return { kind: 'preferred-brand' };
     const targeted = drugs.filter(({ isTargeted }) => isTargeted).length;
     if (targeted === 0 || targeted < minTargetedShare * drugs.length) return { kind: 'non-preferred-brand' };
@@ -76,7 +76,7 @@ function guessByDrugs(tiers: readonly (readonly CatalogDrug[])[]): TierKind[] | 
 /** Lists with five tiers or more have two for generics. */
 function guessByPosition(count: number): TierKind[] {
   const lowest: TierKind[] = [
-    ...(count > 4 ? [unsureGeneric, dearerGeneric] : [unsureGeneric]),
+    ...(count > 4 ? [unsureGeneric, secondGeneric] : [unsureGeneric]),
     { kind: 'preferred-brand', other: 'non-preferred-brand' },
     { kind: 'non-preferred-brand', other: 'specialty' },
   ];
@@ -86,12 +86,12 @@ function guessByPosition(count: number): TierKind[] {
   );
 }
 
-/** A drug in two tiers is estimated at the dearer. */
-export function chooseDearest(tiers: readonly (TierKind | undefined)[]): TierKind | undefined {
-  const [dearest, next] = tiers
+/** A drug in two tiers is estimated at the more expensive one. */
+export function chooseMostExpensive(tiers: readonly (TierKind | undefined)[]): TierKind | undefined {
+  const [highest, next] = tiers
     .filter((tier) => tier !== undefined)
     .sort((a, b) => kinds.indexOf(b.kind) - kinds.indexOf(a.kind));
   const isSecondGeneric = tiers.some((tier) => tier?.isSecondGeneric) || undefined;
-  const other = next?.kind === dearest?.kind ? undefined : next?.kind;
-  return dearest && { kind: dearest.kind, other: dearest.other ?? other, isSecondGeneric };
+  const other = next?.kind === highest?.kind ? undefined : next?.kind;
+  return highest && { kind: highest.kind, other: highest.other ?? other, isSecondGeneric };
 }
