@@ -56,7 +56,8 @@ def before_call(context, case, kwargs):
 @schemathesis.hook
 def after_call(context, case, response):
     """Notes dry runs, which answer 200. A creation answers 201 or 204."""
-    if case.operation.label != CREATE_PLAN:
+    # Some cases send an operation with another method.
+    if f"{case.method.upper()} {case.path}" != CREATE_PLAN:
         return
     if response.status_code == 200:
         dry_run_ids.add(response.json()["objectId"])
