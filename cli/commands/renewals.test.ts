@@ -92,21 +92,25 @@ test("each row is that client's own renewal, a bad row fails alone, and names st
 });
 
 test('an unknown column stops the run until it is decided, and the decision can be saved', async () => {
-  const lines = ["Client,ZIP,Income,Ages,Plan,Who's Out", 'Al,77004,38000,34,98101TX0010003,N', 'Bo,,,,,Y'];
+  const lines = [
+    "Client,ZIP,Income,Ages,Plan,Who's Inactive",
+    'Al,77004,38000,34,98101TX0010003,N',
+    'Bo,,,,,Y',
+  ];
   await rm(out, { force: true });
   const stopped = await run(lines);
   expect([stopped.code, await Bun.file(out).exists()]).toEqual([1, false]);
-  expect(stopped.errors).toContain(`or --ignore 'Who'\\''s Out'.`);
+  expect(stopped.errors).toContain(`or --ignore 'Who'\\''s Inactive'.`);
 
   const saved = ['--corrections', join(folder, 'corrections.json')];
   const decided = await run(
     lines,
     '--column',
-    "Who's Out=status",
+    "Who's Inactive=status",
     '--value',
-    "Who's Out:N=Active",
+    "Who's Inactive:N=Active",
     '--value',
-    "Who's Out:Y=Cancelled",
+    "Who's Inactive:Y=Cancelled",
     ...saved,
   );
   expect(decided).toMatchObject({ code: 0, summary: '1 client: 1 with a higher premium. Left out: 1.\n' });

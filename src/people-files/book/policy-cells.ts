@@ -66,7 +66,12 @@ export function readTerm(row: CensusRow, currentYear: number): Term {
   if (latest === undefined) return { start: '' };
   const { day: start, quoted } = latest;
   if (start === '') return { start, doubt: `${quoted}, which is not a year or a date.` };
-  const year = cells.find(({ isYear }) => isYear) ?? (latest.value >= currentYear ? latest : undefined);
+  // Under a plain `Year`, an early one may be the year in which the client joined.
+  const wording = row.table.named.get('planYear')?.wording ?? '';
+  const stated = /plan|policy|coverage|benefit/i.test(wording)
+    ? cells.find(({ isYear }) => isYear)
+    : undefined;
+  const year = stated ?? (latest.value >= currentYear ? latest : undefined);
   if (year !== undefined) return { start, year };
   const end = readDates(row, 'endDate', currentYear).find(({ day }) => day !== '');
   if (end === undefined)

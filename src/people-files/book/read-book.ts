@@ -47,7 +47,9 @@ export async function readBook(
   );
   require(['zipCode', 'county'], '"ZIP code" or "County"');
   require(['plan', 'planName'], '"Current plan"');
-  require(incomeColumns, '"Household income". Its cells may be blank, which gives full prices');
+  // An insurer's export has no income, and each client gets a remark instead.
+  if (sheets[0]?.[0]?.table.layout === undefined)
+    require(incomeColumns, '"Household income". Its cells may be blank, which gives full prices');
   for (const [row] of sheets) {
     const header = row && findDoubtfulIncome(row.table);
     if (header !== undefined)

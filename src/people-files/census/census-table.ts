@@ -10,8 +10,9 @@ import { type Purpose, toBase, toPerson } from './columns.ts';
 import type { Correction } from './corrections.ts';
 import { createDayReader, type DayReader, splitDates } from './dates.ts';
 import { listHintRows, nameColumns } from './header-rows.ts';
+import { haveAllRates } from './hourly.ts';
 import { findMarks, type Marks } from './marks.ts';
-import { type ReadColumn, readColumns } from './read-columns.ts';
+import { findZipCodes, type ReadColumn, readColumns } from './read-columns.ts';
 import { type Hide, namesSecret } from './secrets.ts';
 import { readRelationship } from './values.ts';
 import { toWrittenColumn } from './written-column.ts';
@@ -63,11 +64,13 @@ export interface CensusTable extends Reading {
   readonly relatives: readonly string[];
   /** Whether columns such as `Dependent name` stand beside the employee's. */
   readonly hasDependentColumns: boolean;
-  /** Whether a row calls the employee something other than `S`. */
+  /** Whether some row is marked as the employee's, so that `S` is not the subscriber. */
   readonly namesEmployees: boolean;
-  /** Whether a row calls a spouse something other than `S`, which may then be a son. */
+  /** Whether some row is marked as a spouse's, so that `S` may be a son. */
   readonly namesSpouses: boolean;
   readonly marks: Marks;
+  /** Whether everyone with a salary also has an hourly rate, so that a rate does not show who is paid by the hour. */
+  readonly hasAllRates: boolean;
   /** The column that links a family. */
   readonly keyColumn: string;
   readonly readDays: DayReader;
@@ -94,7 +97,7 @@ export async function openCensusTable(table: Table, header: Header, reading: Rea
   const titles = nameColumns(header, width);
   const layout = recognizeLayout(header.texts, reading.purpose === 'book' ? 'book' : 'census');
   const body = all.filter((row) => !hints.has(row));
-  // An ID further left may be the same number.
+  // Secret columns come first, so that their numbers are also hidden where they serve as IDs.
   for (const [at, { header }] of titles.entries())
     if (namesSecret(header)) for (const { cells } of body) reading.hide(textOf(cells[at]), true);
   const written = titles.map((title, at) =>
@@ -105,14 +108,15 @@ export async function openCensusTable(table: Table, header: Header, reading: Rea
     ),
   );
   const cutoff = reading.purpose === 'book' ? `${Number(reading.day.slice(0, 4)) - 1}-12-31` : reading.day;
-  const columns = readColumns(written, reading.purpose, cutoff);
+  const listed = readColumns(written, reading.purpose, cutoff);
+  const columns = listed.concat(findZipCodes(listed) ?? []);
   const rows = body.map((row, at) => ({ ...row, cells: columns.map(({ cells }) => cells[at] ?? '') }));
   const strays = columns
     .slice(header.texts.findLastIndex(Boolean) + 1)
     .filter(
       ({ name, isCorrected, values }) => !name && !isCorrected && values.every((text) => /^\d/.test(text)),
     );
-  for (const column of strays) column.question = undefined;
+  for (const column of strays) Object.assign(column, { question: undefined, remark: undefined });
   const named = new Map<string, ReadColumn>();
   const finder = new NotationFinder();
   for (const [at, column] of columns.entries()) {
@@ -138,7 +142,7 @@ export async function openCensusTable(table: Table, header: Header, reading: Rea
     cutoff,
     rows: rows.map((row) => ({ ...row, notation })),
     hintRows: [...hints].map(({ place }) => place.row),
-    columns: columns.filter((column, at) => header.texts[at] || column.values.length > 0),
+    columns: listed.filter((column, at) => header.texts[at] || column.values.length > 0),
     named,
     byMeaning: groupBy([...named], ([name]) => name.split('#')[0] ?? name),
     strayColumns: strays.map((column) => columns.indexOf(column)),
@@ -147,6 +151,7 @@ export async function openCensusTable(table: Table, header: Header, reading: Rea
     namesEmployees: roles.has('self'),
     namesSpouses: roles.has('spouse'),
     marks: findMarks(named),
+    hasAllRates: reading.purpose === 'ichra' && haveAllRates(named),
     keyColumn: findKeyColumn(named, people.has('dependent') || repeatsHeads(named, reading.purpose)),
     readDays: createDayReader(
       dates.flatMap(([, column]) => column.values.flatMap(splitDates)),

@@ -2,8 +2,7 @@
 import { readWhole } from '../../sheets/cells.ts';
 import { type Purpose, toBase, toPerson } from './columns.ts';
 import { haveSuffixes } from './judge/family.ts';
-import { arePersonal } from './judge/judge-column.ts';
-import { readCoverage, readRelationship, readStatus } from './values.ts';
+import { arePersonal, readCoverage, readRelationship, readStatus } from './values.ts';
 import { readCodes } from './vocabulary/codes.ts';
 import { toTopic } from './vocabulary/phrases.ts';
 import type { WrittenColumn } from './written-column.ts';
@@ -14,7 +13,7 @@ interface Named extends WrittenColumn {
 
 const find = (columns: readonly Named[], wanted: string) => columns.find(({ name }) => name === wanted);
 
-/** Whether the values speak against the header, so that they must be judged. */
+/** Whether the values contradict the header. The column is then judged like an unknown one. */
 export function isMisnamed(
   { name, header, values }: Named,
   columns: readonly Named[],
@@ -23,7 +22,10 @@ export function isMisnamed(
   const hasRelatives = () =>
     values.some((text) => text.length > 1 && (readRelationship(text) ?? 'self') !== 'self');
   if (name === 'status') {
-    const codes = readCodes(name, values, false);
+    const hasDependents = columns.some(
+      (each) => each.name === 'relationship' || toPerson(each.name ?? '') !== '',
+    );
+    const codes = readCodes(name, values, hasDependents);
     const strange = values.filter((text) => readStatus(codes.get(text) ?? text) === undefined);
     return arePersonal(values) || hasRelatives() || strange.length > 1 || strange.some(readCoverage);
   }
@@ -52,6 +54,23 @@ export function findDoubt(
   return toBase(name) === 'coverage' && toPerson(name) !== '' ? doubtRelative(column, columns) : undefined;
 }
 
+/**
+ * Returns a remark if a book's `Effective date` or `Plan year` is the one to quote for, and not that of its policies.
+ * Only a list of policies, which has their status, is taken to be all of the new year.
+ */
+export function findQuoteYear(
+  { header, name, values }: Named,
+  columns: readonly Named[],
+  cutoff: string,
+): string | undefined {
+  const isCurrent = /current/i.test(find(columns, 'plan')?.header ?? '');
+  if (name !== 'planYear' || values.length === 0 || (find(columns, 'status') && !isCurrent)) return undefined;
+  const year = Number(cutoff.slice(0, 4)) + 1;
+  const isNewYear = new RegExp(`(?<!\\d)${year}|^\\d\\d?/\\d\\d?/${year % 100}$`);
+  if (!values.every((text) => isNewYear.test(text))) return undefined;
+  return `The column "${header}" has only ${year}, so it is taken as the year to renew for. If these clients have already enrolled, its meaning is "plan year".`;
+}
+
 export function doubtYear(header: string, cutoff: string): string | undefined {
   const lastYear = cutoff.slice(0, 4);
   if (!header.toLowerCase().includes('current') && !header.includes(lastYear)) return undefined;
@@ -60,7 +79,7 @@ export function doubtYear(header: string, cutoff: string): string | undefined {
 
 const contacts = toTopic('emergency, benefici*, contact name, kin');
 
-/** If nobody is called the employee, each row may be one. */
+/** If no row is marked as the employee's, the column may describe someone else, such as an emergency contact. */
 function doubtRelationships({ header, values, texts }: Named, columns: readonly Named[]): string | undefined {
   if (values.some((text) => readRelationship(text) === 'self')) return undefined;
   const contact = columns.find((each) => contacts.isIn(each.header));

@@ -37,33 +37,31 @@ function findAmounts(readAmount: (column: string) => number) {
   return { rate, salary: salaryColumns.find((name) => name !== rate && readAmount(name) !== 0) };
 }
 
+/** What `choosePay` needs to know about the whole table. */
+export interface PayColumns {
+  readonly named: ReadonlyMap<string, WrittenColumn>;
+  readonly hasAllRates: boolean;
+}
+
 /** Returns the column with an employee's pay, and what the file says about its kind. */
-export function choosePay(row: Row, names: readonly string[]) {
-  const isHourly = readIsHourly(names, (column) => row.text(column));
+export function choosePay(row: Row, { named, hasAllRates }: PayColumns) {
+  const isHourly = readIsHourly([...named.keys()], (column) => row.text(column));
   const { rate, salary } = findAmounts((column) =>
     saysNothing(row.text(column)) ? 0 : (row.read(column, toAmount) ?? 0),
   );
-  return {
-    column: isHourly === false ? (salary ?? rate) : (rate ?? salary),
-    isHourly,
-    hasRate: rate !== undefined,
-  };
+  const column = (isHourly ?? !hasAllRates) ? (rate ?? salary) : (salary ?? rate);
+  return { column, isHourly, rate, salary };
 }
 
-/** Where only some employees have a rate, they are the hourly ones. Where all have both, the user must choose. */
-export function findRivalPay<Column extends WrittenColumn>(columns: ReadonlyMap<string, Column>) {
-  const names = [...columns.keys()];
+/** Whether everyone with a salary also has a rate. If only some have one, they are the hourly employees. */
+export function haveAllRates(columns: PayColumns['named']): boolean {
   const [{ texts = [] } = {}] = columns.values();
-  const rows = texts.flatMap((_, at) => {
+  return texts.every((_, at) => {
     const read = (name: string) => columns.get(name)?.texts[at] ?? '';
-    // It may be a total.
-    if (read('birth') + read('age') === '') return [];
-    const amounts = findAmounts((name) => (saysNothing(read(name)) ? 0 : toAmount(read(name), american)));
-    return { ...amounts, isUnstated: readIsHourly(names, read) === undefined && read('income') === '' };
+    const { rate, salary } = findAmounts((name) =>
+      saysNothing(read(name)) ? 0 : toAmount(read(name), american),
+    );
+    // A row without a date of birth may be a total.
+    return rate !== undefined || salary === undefined || read('birth') + read('age') === '';
   });
-  const both = rows.find(({ rate, salary, isUnstated }) => rate && salary && isUnstated);
-  const [column, other] = [columns.get(both?.rate ?? ''), columns.get(both?.salary ?? '')];
-  if (column === undefined || rows.some(({ rate, salary }) => salary && !rate)) return undefined;
-  const text = `Employees have both "${column.header}" and "${other?.header}", and nothing says who is paid by the hour. Ignore one, or add a column "Pay type".`;
-  return { column, text };
 }

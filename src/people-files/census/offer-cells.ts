@@ -6,18 +6,17 @@ import type { GroupEmployee } from '../../plan/types.ts';
 import { readAmount, readCounty, saysNothing } from '../../sheets/cells.ts';
 import { squash } from '../../sheets/header.ts';
 import type { Row } from '../../sheets/row.ts';
-import type { CensusTable } from './census-table.ts';
 import { splitRemark } from './columns.ts';
-import { choosePay, maxHourlyPay } from './hourly.ts';
+import { choosePay, maxHourlyPay, type PayColumns } from './hourly.ts';
 import { hoursPerYear, readLongZipCode, readPay, readPayType, readPayUnit } from './values.ts';
 import { isOneOf, toTopic } from './vocabulary/phrases.ts';
 
-type Columns = CensusTable['named'];
+type Columns = PayColumns['named'];
 
-/** Pay without a unit is hourly below the first, and yearly from the second: hardly a month's pay is so high. */
+/** Pay without a unit is read by its size. Between these amounts, it is unclear. */
 const unlabeledPay = { maxHourly: 100, minYearly: 15_000 };
 const minYearlyPay = 1_000;
-/** A yearly salary that is taken for a paycheck comes out higher than this. */
+/** Above this, the amount was probably a yearly salary and not a paycheck. */
 const maxConvertedPay = 400_000;
 
 const headerUnits = ['daily', 'biweekly', 'weekly', 'semimonthly', 'quarterly'];
@@ -26,10 +25,10 @@ const days = toTopic('day, daily, diem');
 
 const roundToCent = (dollars: number): number => Math.round(dollars * 100) / 100;
 
-export function readOfferCells(row: Row, columns: Columns): Omit<GroupEmployee, 'people'> {
+export function readOfferCells(row: Row, table: PayColumns): Omit<GroupEmployee, 'people'> {
   const home = readHome(row);
-  const income = readIncome(row, columns);
-  const allowance = readAllowance(row, columns);
+  const income = readIncome(row, table);
+  const allowance = readAllowance(row, table.named);
   return {
     ...home,
     ...(income !== undefined && { income: roundToCent(income) }),
@@ -83,14 +82,17 @@ function readAllowance(row: Row, columns: Columns): number | undefined {
 
 const columnUnits = { income: 1, hourlyPay: hoursPerYear, yearlyPay: 1, monthlyPay: 12, pay: undefined };
 
-function readIncome(row: Row, columns: Columns): number | undefined {
+function readIncome(row: Row, table: PayColumns): number | undefined {
   const { kind, value: income } = row.cell('income', readPay);
   if (kind === 'unreadable') return undefined;
-  const column = income?.amount ? 'income' : choosePay(row, [...columns.keys()]).column;
+  const column = income?.amount ? 'income' : choosePay(row, table).column;
   const { amount, timesPerYear } = (column && row.read(column, readPay)) ?? {};
   if (column === undefined || amount === undefined) return undefined;
   const times =
-    timesPerYear ?? readHeaderUnit(row, columns, column) ?? columnUnits[column] ?? findPayUnit(row, amount);
+    timesPerYear ??
+    readHeaderUnit(row, table.named, column) ??
+    columnUnits[column] ??
+    findPayUnit(row, amount);
   if (times === 'unclear') return undefined;
   if (times !== undefined && isPlausible(amount, times) && !contradictsUnit(row, column, amount))
     return amount * times;

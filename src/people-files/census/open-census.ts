@@ -131,6 +131,7 @@ function listNotes({ columns, hintRows }: CensusTable): string[] {
         ? `The column "${header}" is read as ${toLabel(name)}, judging by its values.`
         : [],
     ),
+    ...columns.flatMap(({ remark }) => remark ?? []),
     ...hintRows.map((row) => `Row ${row} is skipped as a second header.`),
   ];
 }

@@ -112,14 +112,22 @@ function readFamily(family: Family, remarks: Remarks): Outcome {
 /** An offer is tested for the employee alone, and also for one who waives it. */
 function readOffer(row: CensusRow, { notes }: Remarks): Outcome {
   const employee = row.readMember('self', false);
-  const offer = readOfferCells(row.cells, row.table.named);
+  const offer = readOfferCells(row.cells, row.table);
   if (employee === undefined || row.problems.length > 0) return { leftOut: 'Unreadable' };
-  const { column, isHourly, hasRate } = choosePay(row.cells, [...row.table.named.keys()]);
-  if (isHourly && !hasRate && column !== undefined && row.cells.isBlank('income'))
-    notes.push(
-      `Row ${row.place.row}: the employee may be paid by the hour but has no hourly rate, so the yearly pay counts.`,
-    );
+  const note = notePayChoice(row);
+  if (note !== undefined && row.cells.isBlank('income') && !notes.includes(note)) notes.push(note);
   return { facts: { ...offer, people: [employee] } };
+}
+
+/** Returns a note if the salary counts for someone who may be paid by the hour. */
+function notePayChoice({ cells, table, place }: CensusRow): string | undefined {
+  const { column, isHourly, rate, salary } = choosePay(cells, table);
+  if (salary === undefined || column !== salary || isHourly === false) return undefined;
+  if (isHourly)
+    return `Row ${place.row}: the employee may be paid by the hour but has no hourly rate, so the yearly pay counts.`;
+  if (rate === undefined) return undefined;
+  const [rates, salaries] = [rate, salary].map((name) => table.named.get(name)?.header);
+  return `"${salaries}" counts instead of "${rates}" where nothing says who is paid by the hour. If anyone is, add a column "Pay type".`;
 }
 
 function readEnrollment(family: Family, coverage: Coverage, { notes, leftOut }: Remarks): Outcome {

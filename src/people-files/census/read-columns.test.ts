@@ -147,8 +147,22 @@ test.each([
   ['Number of Children', '0', '0', '0'],
   ['Employee Type', 'Hourly', 'Salary', 'Salary'],
   ['Notes', 'Prefers mornings', '', 'Moved in May'],
+  ['Plan Year', '2027', '2027', '2027'],
+  ['Monthly Fee', '412.50', '88.00', '0.00'],
+  ['Plan Name', 'Bronze Classic', 'Gold', 'Silver + Vision + Adult Dental'],
 ])('the column %s stops nothing', async (...column) => {
   expect([await ask(withColumn(...column)), await ask(withColumn(...column), 'ichra')]).toEqual([[], []]);
+});
+
+test.each([
+  ['With Company', 'Y', 'N', 'Y'],
+  ['Has Other Insurance', '', 'X', ''],
+  ['Specialty', 'Dental', 'Vision', 'Ortho'],
+  ['Notes', 'Left a message', '', ''],
+  ['Notes', 'Wants dental', '', ''],
+])('the column %s with %j only gets a remark', async (header, ...cells) => {
+  const { notes } = await read(withColumn(header, ...cells));
+  expect(notes).toEqual([expect.stringContaining(`The column "${header}" is not used, but may hold`)]);
 });
 
 test.each([
@@ -156,7 +170,6 @@ test.each([
   [undefined, 'Job Status', '1', '3', '1'],
   [undefined, 'Department', 'Sales', 'Terminated', 'IT'],
   ['status', 'Job Type', 'Full-time', 'Contractor', 'Full-time'],
-  [undefined, 'With Company', 'Y', 'N', 'Y'],
   [undefined, 'Standing', 'Active', 'Gone', 'Away'],
   [undefined, 'Pay Type', 'Salary', 'Contractor', 'Salary'],
   ['end date', 'Job Stop Date', '', '2026-03-01', ''],
@@ -169,7 +182,6 @@ test.each([
   ['coverage', 'Medical', 'Y', 'N', 'Y'],
   [undefined, 'Medical Plan', 'Gold PPO', '', 'Gold PPO'],
   ['coverage', 'Option', 'EE', 'ES', 'FAM'],
-  [undefined, 'Has Other Insurance', '', 'X', ''],
   ['tobacco', 'Vapes?', 'TRUE', 'FALSE', 'FALSE'],
   ['end date', 'Last Day Worked', '', '11/30/2026', ''],
   ['end date', 'Position End Date', '', '46000', ''],

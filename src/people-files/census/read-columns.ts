@@ -10,10 +10,9 @@ import {
   toPerson,
 } from './columns.ts';
 import { ignore, toPlain } from './corrections.ts';
-import { doubtYear, findDoubt, isMisnamed } from './doubts.ts';
-import { findRivalPay } from './hourly.ts';
+import { doubtYear, findDoubt, findQuoteYear, isMisnamed } from './doubts.ts';
+import type { Finding, TableFacts } from './judge/evidence.ts';
 import { judgeColumn } from './judge/judge-column.ts';
-import type { Finding, Known } from './judge/judged.ts';
 import type { ReviewedColumn } from './review.ts';
 import { findHiosId, isTier, readRelationship } from './values.ts';
 import { readCodes } from './vocabulary/codes.ts';
@@ -25,10 +24,12 @@ export interface ReadColumn extends WrittenColumn {
   name: string | undefined;
   source: ReviewedColumn['source'];
   question?: ReviewedColumn['question'];
+  /** What the user should know about how it was read. */
+  remark?: string | undefined;
   /** Whether its values need not be judged. */
   isSettled: boolean;
   /** Whether its header has a meaning that is not needed here. */
-  readonly isIdle: boolean;
+  readonly isUnneeded: boolean;
 }
 
 type Taken = Map<string, ReadColumn>;
@@ -47,34 +48,45 @@ export function readColumns(
   const ranked = columns.map((column) => ({ column, rank: rank(column) })).sort((a, b) => a.rank - b.rank);
   for (const { column } of ranked) if (column.name !== undefined) take(taken, column, column.name);
 
-  let known = toKnown(taken, purpose, cutoff);
+  let facts = toFacts(taken, purpose, cutoff);
   const judge = (column: ReadColumn) =>
-    column.isSettled ? undefined : judgeColumn(column.wording, column.texts, column.isIdle, known);
+    column.isSettled ? undefined : judgeColumn(column.wording, column.texts, column.isUnneeded, facts);
   // A column of relationships changes how the others are judged.
   const findings = columns.map(judge);
   for (const [at, column] of columns.entries()) {
-    const finding = findings[at]?.isCertain ? judge(column) : undefined;
-    if (!finding?.isCertain || finding.column === undefined) continue;
+    const finding = findings[at]?.action === 'use' ? judge(column) : undefined;
+    if (finding?.action !== 'use' || finding.column === undefined) continue;
     Object.assign(column, { source: 'values', isSettled: true });
     take(taken, column, finding.column);
-    known = toKnown(taken, purpose, cutoff);
+    facts = toFacts(taken, purpose, cutoff);
   }
   const hasChanged = columns.some(({ source }) => source === 'values');
   for (const [at, column] of columns.entries()) {
     const finding = hasChanged ? judge(column) : findings[at];
-    if (finding !== undefined) column.question = toQuestion(column, finding, taken, known);
+    if (finding?.action === 'remark') column.remark = toRemark(column, finding);
+    else if (finding !== undefined) column.question = toQuestion(column, finding, taken, facts);
   }
   for (const [name, column] of taken) {
-    const words = readCodes(name, column.values, known.dependentCount > 0);
-    if (words.size > 0)
-      Object.assign(
-        column,
-        replaceValues(column, (text) => words.get(text)),
-      );
+    const words = readCodes(name, column.values, facts.dependentCount > 0);
+    if (words.size === 0) continue;
+    Object.assign(
+      column,
+      replaceValues(column, (text) => words.get(text)),
+    );
+    const readings = [...words].map(([code, word]) => `${code} as ${word}`);
+    if (toBase(name) === 'status')
+      column.remark = `The column "${column.header}" is read with ${readings.join(', ')}.`;
   }
-  const rival = purpose === 'ichra' ? findRivalPay(taken) : undefined;
-  if (rival !== undefined) rival.column.question ??= { text: rival.text, suggestion: undefined };
   return columns;
+}
+
+/** Returns a column with the ZIP codes at the end of the street addresses, for a table that has no other place. */
+export function findZipCodes(columns: readonly ReadColumn[]): ReadColumn | undefined {
+  const address = columns.find(({ name }) => name === 'address');
+  const read = (text: string) => /\b[a-z]{2,},? (\d{5})(?:-\d{4})?(?:,? USA?)?$/i.exec(text)?.[1];
+  if (columns.some(({ name }) => name === 'zipCode' || name === 'county') || !address?.values.some(read))
+    return undefined;
+  return { ...address, ...replaceValues(address, read), name: 'zipCode' };
 }
 
 function readHeader(column: WrittenColumn, purpose: Purpose): ReadColumn {
@@ -83,15 +95,15 @@ function readHeader(column: WrittenColumn, purpose: Purpose): ReadColumn {
   const named = (source === 'header' ? toColumn : readMeaning)(wording);
   const name = named !== undefined && isNeeded(named, purpose) ? named : undefined;
   // A census has no use for a plan or a note, but either may say that someone waives or has left.
-  const isIdle =
+  const isUnneeded =
     name === undefined && named !== undefined && (isNeeded(named, 'ichra') || isNeeded(named, 'small-group'));
-  const isEnrollment = purpose === 'ichra' && isIdle;
+  const isEnrollment = purpose === 'ichra' && isUnneeded;
   return {
     ...column,
     name: wording === ignore ? undefined : name,
     source,
     isSettled: source !== 'header' || name !== undefined || isEnrollment || named === 'exempt',
-    isIdle,
+    isUnneeded,
   };
 }
 
@@ -102,6 +114,8 @@ function checkHeader(
   cutoff: string,
 ): void {
   if (isMisnamed(column, columns, cutoff)) Object.assign(column, { name: undefined, isSettled: false });
+  column.remark = findQuoteYear(column, columns, cutoff);
+  if (column.remark !== undefined) column.name = undefined;
   // Beside each person's own first and last name, this may be the employee's.
   if (column.name === 'name' && columns.some(({ name }) => name === 'lastName')) column.isSettled = false;
   const text = findDoubt(column, columns, purpose, cutoff);
@@ -123,11 +137,11 @@ function rank({ name, header, values, isCorrected, layoutOrder }: ReadColumn): n
   return (name === 'plan' ? !values.some(findHiosId) : isWeakHeader(header)) ? weak : 1;
 }
 
-/** Gives a column its name, unless another has it. */
+/** Assigns a meaning to a column, unless another column already has it. */
 function take(taken: Taken, column: ReadColumn, name: string): void {
   const first = taken.get(name);
   const reads = findReads(name);
-  // `Election` twice is for two benefits.
+  // Two columns named `Election` are for two benefits.
   const isTwin =
     (name === 'coverage' || name === 'waived') &&
     [first, column].every(
@@ -154,7 +168,7 @@ function contradicts(column: ReadColumn, first: ReadColumn): boolean {
   return column.texts.some((text, at) => text !== '' && text !== first.texts[at]);
 }
 
-function toKnown(taken: ReadonlyMap<string, ReadColumn>, purpose: Purpose, cutoff: string): Known {
+function toFacts(taken: ReadonlyMap<string, ReadColumn>, purpose: Purpose, cutoff: string): TableFacts {
   const read = (name: string) => taken.get(name)?.texts;
   const first = read('firstName');
   const areDependents = read('relationship')?.map((text) => text !== '' && readRelationship(text) !== 'self');
@@ -175,16 +189,19 @@ function toKnown(taken: ReadonlyMap<string, ReadColumn>, purpose: Purpose, cutof
   };
 }
 
+const toRemark = ({ header }: ReadColumn, { holds, advice = 'If so, say what it means.' }: Finding): string =>
+  `The column "${header}" is not used, but may hold ${holds}. ${advice}`;
+
 function toQuestion(
   { header }: ReadColumn,
   { holds, column, advice }: Finding,
   taken: ReadonlyMap<string, ReadColumn>,
-  { purpose, cutoff }: Known,
+  { purpose, cutoff }: TableFacts,
 ): ReviewedColumn['question'] {
   const doubt = purpose === 'book' && holds === 'ages' ? doubtYear(header, cutoff) : undefined;
   if (doubt !== undefined) return { text: doubt, suggestion: undefined };
   const text = `The column "${header}" is not understood. It seems to hold ${holds}, which could change the result.`;
-  // A correction would push aside the column that has the meaning now.
+  // A meaning that is taken is not suggested, because it would replace the column that has it.
   const isFree =
     column !== undefined && isNeeded(column, purpose) && (!taken.has(column) || findReads(column) === 'each');
   return {

@@ -10,6 +10,8 @@ export interface Sample {
   readonly right: string;
   /** The first reading's questions, as `header=suggestion`. */
   readonly asks?: readonly string[];
+  /** A column that a note must name, because it may change the result. */
+  readonly notes?: string;
   /** The column of the first unreadable cell, once there is no question. */
   readonly names?: string;
   readonly layout?: string;
@@ -70,14 +72,14 @@ const marks = toSamples('small-group', [
   [
     'a dependent without a date of medical coverage',
     'Rel,Age,Medical Effective Date|EE,40,1/1/2026|SP,38,|CH,5,1/1/2026',
-    '40 5d',
-    { asks: ['Medical Effective Date=?'] },
+    '40 38s 5d',
+    { notes: 'Medical Effective Date' },
   ],
   [
     'an employee without an insurer',
     'Age,Medical Carrier|40,Heron|30,',
-    '40, Waived',
-    { asks: ['Medical Carrier=?'] },
+    '40, 30',
+    { notes: 'Medical Carrier' },
   ],
   ['marks beside tiers', 'Rel,Age,Enrolled,Tier|EE,40,Y,ES|SP,38,,|EE,30,Y,EE', '40 38s, 30'],
   ['marks for waivers', 'Rel,Age,Waived|EE,40,|SP,38,X|CH,5,|EE,30,X', '40 5d, Waived'],
@@ -156,12 +158,7 @@ const benefits = toSamples('small-group', [
     '40, Waived',
     { asks: ['Plan=?'] },
   ],
-  [
-    'benefits besides medical',
-    'Name,Age,Benefits|A,40,Dental|B,30,Vision',
-    '40, 30',
-    { asks: ['Benefits=?'] },
-  ],
+  ['benefits besides medical', 'Name,Age,Benefits|A,40,Dental|B,30,Vision', '40, 30', { notes: 'Benefits' }],
   [
     'benefits that are waived',
     'Name,Age,Declined Benefits|A,40,Dental|B,30,Medical',
@@ -183,8 +180,11 @@ const codes = toSamples('small-group', [
   ['marital statuses in words', 'Age,Status|40,Married|60,W|30,Separated', '40, 60, 30'],
   ['W among statuses', 'Age,Status|40,A|60,W|30,T|20,L', '40, Waived, Not eligible, 20'],
   ['W beside S', 'Age,Status|40,S|60,W', '40, 60', { asks: ['Status=?'] }],
-  ['S among statuses', 'Age,Status|40,A|60,S|30,T', '40, Not eligible, Not eligible', { names: 'Status' }],
-  ['T beside hours', 'Age,Status|40,FT|60,PT|30,T', '40, 60, 30', { names: 'Status' }],
+  ['S among statuses', 'Age,Status|40,A|60,S|30,T', '40, 60, Not eligible', { notes: 'Status' }],
+  ['T beside hours', 'Age,Status|40,FT|60,PT|30,T', '40, 60, Not eligible', { notes: 'Status' }],
+  ['L and P', 'Age,Status|40,A|60,L|30,P', '40, 60, 30', { notes: 'Status' }],
+  ['S as the only tier', 'Rel,Age,Tier|EE,40,S|SP,38,|EE,30,W', '40, Waived'],
+  ['S beside EE and ES', 'Rel,Age,Tier|EE,40,S|EE,50,EE|EE,30,ES|SP,31,', '40, 50, 30 31s'],
   ['S for single coverage', 'Rel,Age,Tier|EE,40,S|SP,38,|EE,30,ES|SP,31,', '40, 30 31s'],
   ['S for a spouse', 'Rel,Age,Tier|EE,40,S|SP,38,|EE,30,E|SP,31,', '40 38s, 30', { names: 'Tier' }],
   [
@@ -205,16 +205,11 @@ const suggestions = toSamples('small-group', [
     '40, Waived',
     { asks: ['Health Plan?=coverage'] },
   ],
-  [
-    'yes for other coverage',
-    'Name,Age,Other Coverage|A,40,Y|B,30,N',
-    '40, 30',
-    { asks: ['Other Coverage=?'] },
-  ],
+  ['yes for other coverage', 'Name,Age,Other Coverage|A,40,Y|B,30,N', '40, 30', { notes: 'Other Coverage' }],
   ['yes for no', 'Name,Age,Not Enrolling|A,40,Y|B,30,N', 'Waived, 30', { asks: ['Not Enrolling=?'] }],
   ['opting out', 'Name,Age,Opt Out|A,40,Y|B,30,N', 'Waived, 30', { asks: ['Opt Out=waived'] }],
   ['opting in', 'Name,Age,Opt In|A,40,Y|B,30,N', '40, Waived', { asks: ['Opt In=coverage'] }],
-  ['Medicare', 'Name,Age,Medicare Eligible|A,66,Y|B,30,N', '66, 30', { asks: ['Medicare Eligible=?'] }],
+  ['Medicare', 'Name,Age,Medicare Eligible|A,66,Y|B,30,N', '66, 30', { notes: 'Medicare Eligible' }],
   [
     'a last day',
     'Name,Age,Last Day|A,40,|B,30,11/30/2026',
@@ -225,7 +220,7 @@ const suggestions = toSamples('small-group', [
     'the end of a leave',
     'Name,Age,Leave End Date|A,40,|B,30,11/30/2026',
     '40, 30',
-    { asks: ['Leave End Date=?'] },
+    { notes: 'Leave End Date' },
   ],
   [
     'dates for relatives',
@@ -255,8 +250,8 @@ const pay = toSamples('ichra', [
   [
     'an unknown kind of pay',
     'Pay Type,Hourly Rate,Annual Salary|Wage,20,41600|Salary,25,52000',
-    '31200, 52000',
-    { asks: ['Hourly Rate=?'] },
+    '41600, 52000',
+    { notes: 'Hourly Rate' },
   ],
   [
     'hours and pay in one column',
@@ -278,12 +273,7 @@ const pay = toSamples('ichra', [
     '41600',
   ],
   ['a rate for some', 'Hourly Rate,Annual Salary|20,41600|,52000', '31200, 52000'],
-  [
-    'a rate for all',
-    'Hourly Rate,Annual Salary|20,41600|25,52000',
-    '31200, 52000',
-    { asks: ['Hourly Rate=?'] },
-  ],
+  ['a rate for all', 'Hourly Rate,Annual Salary|20,41600|25,52000', '41600, 52000', { notes: 'Hourly Rate' }],
   [
     'a salaried rate alone',
     'Pay Type,Hourly Rate|Hourly,20|Salary,25',
@@ -298,7 +288,7 @@ const pay = toSamples('ichra', [
   ],
   ['yearly compensation', 'Comp Annual|52000', '52000', { asks: ['Comp Annual=yearly income'] }],
   ['a paycheck', 'Earned per Check|2000', '52000', { asks: ['Earned per Check=?'] }],
-  ['a bonus', 'Annual Salary,Annual Bonus|52000,5000', '52000', { asks: ['Annual Bonus=?'] }],
+  ['a bonus', 'Annual Salary,Annual Bonus|52000,5000', '52000', { notes: 'Annual Bonus' }],
   ['short words for pay', 'Pay Type,Hrly Rate,Annual Salary|Hrly,20,41600|Sal,25,52000', '31200, 52000'],
   [
     'ADP',
@@ -323,6 +313,12 @@ const pay = toSamples('ichra', [
     'Pay Type Code,Pay Frequency Code,Base Rate,Per Check Salary|Hourly,B,20.0000,0.00|Salary,B,25.0000,2000.00|Salary,S,25.0000,2000.00',
     '31200, 52000, 48000',
     { layout: 'Paylocity' },
+  ],
+  [
+    'Employee Navigator',
+    'Annual Base Salary,Hourly Rate,Annual Benefit Salary,ACA Classification,Is Exempt,Termination Date|52000,25,52000,Eligible,Y,|41600,20,41600,Variable Hour,N,|37440,18,37440,Eligible,N,5/29/2026|20800,10,20800,Ineligible,N,',
+    '52000, 31200, Not eligible, Not eligible',
+    { layout: 'Employee Navigator' },
   ],
   [
     'a known layout with another column',
@@ -359,7 +355,15 @@ const books = toSamples('book', [
     '40 8d, 30',
     { asks: ['Dependents=?'] },
   ],
-  ['years under an unknown header', 'Name,Age,OEP|Al Ash,40,2025|Bo Bay,30,2026', '30', { asks: ['OEP=?'] }],
+  [
+    'the year to renew for',
+    'Name,Age,Effective Date|Al Ash,40,1/1/27|Bo Bay,30,1/1/2027',
+    '40, 30',
+    { notes: 'Effective Date' },
+  ],
+  ['the year in which clients joined', 'Name,Age,Year|Al Ash,40,2021|Bo Bay,30,2026', '40, 30'],
+  ['plan variants', 'Name,Age,CSR|Al Ash,40,94|Bo Bay,30,', '40, 30', { notes: 'CSR' }],
+  ['a named spouse', 'Name,Age,Spouse|Al Ash,40,Bea Ash|Bo Bay,30,', '40 38s, 30', { asks: ['Spouse=?'] }],
   ['numbered applicants', 'Name,Age,Applicant 2 DOB|Al Ash,40,1/1/2019|Bo Bay,30,', '40 8d, 30'],
   [
     'an application for two',
@@ -399,7 +403,7 @@ const books = toSamples('book', [
     '40 8',
     { asks: ['Policy No=family ID'] },
   ],
-  ['a group number', 'Name,Age,Group No|Al Ash,40,G1|Bo Bay,30,G1', '40, 30', { asks: ['Group No=?'] }],
+  ['a group number', 'Name,Age,Group No|Al Ash,40,G1|Bo Bay,30,G1', '40, 30', { notes: 'Group No' }],
   [
     "an agency's records",
     'Name,Age,Autopay,Paid Through Date,Commission,Payment Option,Cross-sell|Al Ash,40,Yes,10/31/2026,20.00,Monthly,Dental|Bo Bay,30,No,,20.00,Annual,',
@@ -422,4 +426,28 @@ const books = toSamples('book', [
   file: `ZIP,Income,Plan,${sample.file.replaceAll('|', '|77004,50000,12345TX0010001,')}`,
 }));
 
-export const samples: readonly Sample[] = [...marks, ...benefits, ...codes, ...suggestions, ...pay, ...books];
+/** These have no income. */
+const insurers = toSamples('book', [
+  [
+    'Oscar',
+    'Member name,Date of birth,Mailing address,Plan,Lives,Coverage end date,Policy status,Renewal plan,Renewal premium amount,Estimated FPL|Al Ash,1987-01-01,"12345 Elm St, Houston, TX 77004",Gold,1,2026-12-31,Grace period,Gold,90.00,150|Bo Bay,1997-01-01,"2 Oak St, Houston, TX 77009-1234",Gold,2,2026-12-31,Active,,,200|Cy Oak,1977-01-01,"3 Fir St, Houston, TX 77004",Gold,1,2026-04-30,Inactive,,,150',
+    '40, 30 31s',
+    { layout: 'Oscar', names: 'Lives' },
+  ],
+  [
+    'Molina',
+    'Member_First_Name,State,Zip,State,dob,Product,End_Date,Status,Net_Due_Amount,Scheduled_Term_Date,Broker_End_Date|Al,TX,77004,TX,1/1/1987,Silver 1,12/31/2026,Pending Payment,20.00,,6/30/2026|Bo,TX,77004,TX,1/1/1997,Silver 1,5/31/2026,Terminated,0,5/31/2026,',
+    '40',
+    { layout: 'Molina' },
+  ],
+]);
+
+export const samples: readonly Sample[] = [
+  ...marks,
+  ...benefits,
+  ...codes,
+  ...suggestions,
+  ...pay,
+  ...books,
+  ...insurers,
+];

@@ -14,15 +14,15 @@ const describePeople = (people) =>
 async function read({ file, purpose }, given) {
   const source = new File([file.replaceAll('|', '\n')], 's.csv');
   if (purpose === 'book') {
-    const { clients, review } = await readBook(source, 2027, { given });
+    const { clients, review, notes } = await readBook(source, 2027, { given });
     const families = clients.map(({ household }) => household && describePeople(household.people));
-    return { review, families, problems: clients.flatMap(({ problems }) => problems) };
+    return { review, families, notes, problems: clients.flatMap(({ problems }) => problems) };
   }
-  const { employees, review, problems } = await readCensus(source, purpose, '2027-01-01', { given });
+  const { employees, review, notes, problems } = await readCensus(source, purpose, '2027-01-01', { given });
   const families = employees.map(({ facts, leftOut }) =>
     leftOut === 'Unreadable' ? undefined : (leftOut ?? String(facts.income ?? describePeople(facts.people))),
   );
-  return { review, families, problems };
+  return { review, families, notes, problems };
 }
 
 async function follow(sample, given = []) {
@@ -48,6 +48,7 @@ test.each(samples.map((sample) => [sample.about, sample]))(
     expect(first.asked.map(({ header, question }) => `${header}=${question.suggestion ?? '?'}`)).toEqual(
       asks,
     );
+    if (sample.notes) expect(first.notes).toContainEqual(expect.stringContaining(`"${sample.notes}"`));
     const decided = readings.filter(({ asked }) => asked.length === 0);
     expect(decided.length > 0).toBe(!asks.some((each) => each.endsWith('=?')));
     for (const { families, problems } of decided) {

@@ -68,6 +68,12 @@ export const describesJob = isOneOf(words.jobKinds);
 /** Whether a text, which may be a remark, says that someone has left or is not an employee. */
 export const saysGone = (text: string): boolean => !text.includes('@') && departures.isIn(text);
 
+const personalCodes = [toReader(words.sexes), toReader(words.maritalStatuses)];
+
+/** Whether a column's values are sexes, such as `M, F`, or marital statuses, such as `M, S, W`. */
+export const arePersonal = (values: readonly string[]): boolean =>
+  personalCodes.some((read) => values.every(read) && values.some((text) => read(text) === 'certain'));
+
 /** Finds an ID such as `12345TX0010001-01` in a text. The variant may be missing, or lack its hyphen. */
 export function findHiosId(text: string): string | undefined {
   const [, id, variant] = /\b(\d{5}[A-Z]{2}\d{7})(?:\s?[-\u2013]?\s?(\d\d))?(?![\w-])/i.exec(text) ?? [];

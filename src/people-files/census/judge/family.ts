@@ -1,12 +1,23 @@
 /** Finds columns that could change who belongs together. */
 import { groupBy } from '../../../lib/group-by.ts';
-import { readWhole } from '../../../sheets/cells.ts';
-import { readRelationship } from '../values.ts';
+import { readWhole, readYesNo } from '../../../sheets/cells.ts';
+import { splitName } from '../names.ts';
+import { findHiosId, readRelationship } from '../values.ts';
 import { isOneOf, toTopic } from '../vocabulary/phrases.ts';
 import * as topics from '../vocabulary/topics.ts';
-import { isOnlyAbout, type Judge, type Judged, most, namesDependent } from './judged.ts';
+import {
+  askIf,
+  type Evidence,
+  type Finding,
+  isOnlyAbout,
+  type Judge,
+  most,
+  namesDependent,
+  splitPerson,
+  varies,
+} from './evidence.ts';
 
-/** Families are small. Codes that more people share are those of departments and the like. */
+/** A code that more people share is that of a department or the like, not of a family. */
 const maxFamily = 12;
 
 /** Owners and partners are also job titles, and `W` also waives. */
@@ -15,7 +26,9 @@ const namesRelationships = isOneOf('[member/person/record] type/role/status');
 /** `Tier: Employee, Spouse` may say who enrolls. */
 const notRelationships = [topics.choices, topics.plans, toTopic('family, contact')];
 
-/** `Type: EE, SP, CH` are relationships. In `Who: Spouse`, where nobody is the employee, they may be a contact's. */
+const relationships = toTopic('relation*');
+
+/** `Type: EE, SP, CH` are relationships. If nobody is the employee, as in `Who: Spouse`, they may be a contact's. */
 export const judgeRelationships: Judge = (column) => {
   const { header, values, cells, isDescriptive, areDependents, dependentCount } = column;
   const holds = 'relationships';
@@ -25,65 +38,98 @@ export const judgeRelationships: Judge = (column) => {
   const dependents = words.filter(isDependent);
   const hasSelf = dependents.length < words.length;
   const hasWord = dependents.some(({ length }) => length > 1);
-  // A letter proves nothing unless `E` is there, too.
+  // A single letter is only a relationship if the employee's is there, too.
   if ((hasWord || (hasSelf && dependents.length > 0)) && most(values, isKnown)) {
     if (areDependents !== undefined)
       return cells.every((text, at) => text === '' || isDependent(text) === areDependents[at])
         ? 'harmless'
-        : { holds };
-    const isNamedSo = namesRelationships(header);
-    if (!(hasSelf || isNamedSo) || notRelationships.some((topic) => topic.isIn(header))) return { holds };
-    const isComplete = hasSelf ? !cells.includes('') && (hasWord || isNamedSo) : header.endsWith('type');
+        : { holds, action: askIf(hasSelf) };
+    const headerAgrees = namesRelationships(header);
+    if (!(hasSelf || headerAgrees) || notRelationships.some((topic) => topic.isIn(header)))
+      return { holds, action: 'ask' };
+    const isComplete = hasSelf ? !cells.includes('') && (hasWord || headerAgrees) : header.endsWith('type');
     return {
       holds,
-      column: hasWord || isNamedSo ? 'relationship' : undefined,
-      isCertain: isComplete && values.every(isKnown),
+      action: isComplete && values.every(isKnown) ? 'use' : 'ask',
+      column: hasWord || headerAgrees ? 'relationship' : undefined,
     };
   }
   if (isDescriptive || areDependents !== undefined) return undefined;
   // X12 calls the subscriber 18.
   if (values.length > 1 && values.includes('18') && values.every(isKnown))
-    return { holds, column: isOnlyAbout(header, topics.relations) ? 'relationship' : undefined };
+    return {
+      holds,
+      action: 'ask',
+      column: isOnlyAbout(header, topics.relations) ? 'relationship' : undefined,
+    };
+  if (relationships.isIn(header) && varies(column)) return { holds, action: 'ask' };
   const mentionsRelatives = values.some((text) => text.length < 20 && topics.relatives.isIn(text));
-  return dependentCount === 0 && mentionsRelatives ? { holds } : undefined;
+  return dependentCount === 0 && mentionsRelatives ? { holds, action: 'remark' } : undefined;
 };
 
+const addDependents = 'If they enroll, add their dates of birth to the file.';
 const taxes = toTopic('tax');
 const households = toTopic('household, family');
+const numbers = toTopic('{n}');
+const isNumberList = (text: string): boolean => /^\d\d?(?:\.0+|(?:[ ,;/&]+\d\d?)*)$/.test(text);
+const isOnlyAboutDependents = (header: string): boolean =>
+  [topics.spouses, topics.children].some((topic) => isOnlyAbout(header, topic, topics.ages, numbers));
 
-/** `Children: 3` counts people who have no ages in the file. `Lives: 2` can be compared with those who do. */
-export const judgeCounts: Judge = ({
-  header,
-  values,
-  cells,
-  purpose,
-  has,
-  areDependents,
-  dependentCount,
-}) => {
-  const isOtherNumber = [topics.ages, topics.statuses, topics.tobacco, topics.choices].some((topic) =>
-    topic.isIn(header),
-  );
-  if (!values.every((text) => (readWhole(text) ?? 100) < 100)) return undefined;
-  // `Member 2: 38` is an age.
-  const areCounts = values.every((text) => (readWhole(text) ?? 0) <= maxFamily);
+/** Finds people who are not listed: `Children: 3`, `Lives: 2`, or `Wife's age: 38`. An ICHRA does not need them. */
+export const judgePeople: Judge = (column) => {
+  const { header, values, cells, purpose, has, areDependents, dependentCount } = column;
+  if (purpose === 'ichra') return undefined;
+  if (!values.every(isNumberList)) return findNamedDependents(column);
+  const { prefix, rest } = splitPerson(header);
+  // `Child: 3` may be an age.
+  const areCounts =
+    values.every((text) => (readWhole(text) ?? 100) <= maxFamily) &&
+    !['child', 'dependent', 'son', 'daughter'].includes(header);
   if (areCounts && isOnlyAbout(header, topics.children)) {
     const total = cells.reduce(
       (sum, text, at) => sum + (areDependents?.[at] ? 0 : (readWhole(text) ?? 0)),
       0,
     );
-    // `Child: 3` may be an age.
-    const isPlural = !['child', 'dependent', 'son', 'daughter'].includes(header);
-    if (purpose === 'ichra' || (isPlural && total <= dependentCount)) return 'harmless';
-    return { holds: 'counts of dependents', advice: 'If they enroll, add their dates of birth to the file.' };
+    return total <= dependentCount
+      ? 'harmless'
+      : { holds: 'counts of dependents', action: 'ask', advice: addDependents };
   }
-  if (purpose !== 'book' || isOtherNumber || namesDependent(header) || !topics.headcounts.isIn(header))
-    return undefined;
-  if (!areCounts) return { holds: 'ages' };
-  // As the size of the household, it would leave out in silence those who are covered but not listed.
-  const isSize = taxes.isIn(header) || (has('coveredCount') && households.isIn(header));
-  return { holds: 'counts of people', column: isSize ? 'householdSize' : 'coveredCount' };
+  const isHeadcount =
+    purpose === 'book' && isOnlyAbout(header, topics.headcounts, topics.choices, taxes, numbers);
+  if (isHeadcount && areCounts) {
+    // Read as the household size, it would hide people who are covered but not listed.
+    const isSize = taxes.isIn(header) || (has('coveredCount') && households.isIn(header));
+    return { holds: 'counts of people', action: 'ask', column: isSize ? 'householdSize' : 'coveredCount' };
+  }
+  if (!(isHeadcount || topics.ages.isIn(header) || namesDependent(header))) return undefined;
+  const isClear =
+    isHeadcount ||
+    !(has('birth') || has('age')) ||
+    isOnlyAbout(header, topics.ages, topics.headcounts, numbers) ||
+    isOnlyAboutDependents(header);
+  return {
+    holds: 'ages',
+    action: askIf(isClear),
+    column: isOnlyAbout(rest, topics.ages) ? `${prefix}age` : undefined,
+  };
 };
+
+/** `Spouse: Bea Ash` and `Children: Yes` add people without an age, and `Spouse plan` adds a policy. */
+function findNamedDependents({ header, values, dependentCount }: Evidence): Finding | undefined {
+  if (namesDependent(header) && values.some(findHiosId))
+    return {
+      holds: 'plan IDs',
+      action: 'ask',
+      advice: 'Give a person with another plan a row of their own.',
+    };
+  const namesAnyone = values.some((text) => /\p{L}/u.test(text) && readYesNo(text) !== false);
+  if (!namesAnyone || !isOnlyAboutDependents(header)) return undefined;
+  return {
+    holds: 'dependents',
+    action: askIf(dependentCount === 0 || topics.ages.isIn(header)),
+    advice: addDependents,
+  };
+}
 
 const areFamilySized = (keys: readonly string[]): boolean => {
   const sizes = [...groupBy(keys, (key) => key).values()].map(({ length }) => length);
@@ -94,15 +140,15 @@ const areFamilySized = (keys: readonly string[]): boolean => {
 export const haveSuffixes = (values: readonly string[]): boolean =>
   areFamilySized(values.map((text) => /^(\w*\d\w*)[-. ](?:0?\d|[a-z])$/i.exec(text)?.[1] ?? text));
 
-/** `Policy: 7001, 7001, 7002` and `Belongs to: Al Ash` may link a family. `SOC code`, which also repeats, does not. */
+/** `Policy: 7001, 7001, 7002` and `Belongs to: Al Ash` link a family. `SOC code`, which also repeats, does not. */
 export const judgeLinks: Judge = (column) => {
   const { header, cells, values, purpose, areDependents, isDescriptive, keys, names } = column;
   const holds = 'what links a family';
-  const isNamedSo = topics.links.isIn(header);
   const areCodes = most(values, (text) => /^[\w*#-]*\d[\w-]*$/.test(text));
-  const areIds = areCodes && topics.identifiers.isIn(header);
+  const areIds = areCodes && topics.identifiers.isIn(header) && !header.includes('number of');
   if (isDescriptive && !(areIds && areDependents)) return undefined;
-  const isPlainLink = isOnlyAbout(header, topics.links, topics.identifiers);
+  const headerAgrees =
+    areCodes && (isOnlyAbout(header, topics.links, topics.identifiers) || header === 'ssn');
   if (areDependents !== undefined) {
     // Two clients on one application share a tax credit.
     const clients = new Map(
@@ -110,34 +156,33 @@ export const judgeLinks: Judge = (column) => {
         text === '' || areDependents[at] ? [] : [[keys[at] || names[at], text] as const],
       ),
     );
-    const joinsClients =
-      purpose === 'book' && isPlainLink && areCodes && areFamilySized([...clients.values()]);
-    return joinsClients || linksOtherwise(column, areDependents) ? { holds, column: 'familyId' } : undefined;
+    const joinsClients = purpose === 'book' && headerAgrees && areFamilySized([...clients.values()]);
+    if (!joinsClients && !linksOtherwise(column, areDependents)) return undefined;
+    // A dependent may share a doctor with another employee by chance.
+    const isClear = areIds || topics.links.isIn(header) || topics.fillers.removeFrom(header) === '';
+    return { holds, action: askIf(isClear), column: 'familyId' };
   }
 
   const people = new Set([...keys, ...names]);
-  const isOthers = (text: string, at: number) =>
-    text !== '' && people.has(text) && text !== keys[at] && text !== names[at];
-  const pointsToOthers = cells.some(isOthers) && (isNamedSo || !areCodes || cells.includes(''));
-  const repeats =
-    (values.length > 1 || isNamedSo || cells.length === 2) && areFamilySized(cells.filter(Boolean));
-  if (!pointsToOthers && !((isNamedSo || areIds) && (repeats || haveSuffixes(values)))) return undefined;
+  const pointsToOthers = cells.some(
+    (text, at) => text !== '' && people.has(text) && text !== keys[at] && text !== names[at],
+  );
+  const repeats = areFamilySized(cells.filter(Boolean));
+  const linksRows = (headerAgrees || areIds) && (repeats || haveSuffixes(values));
+  if (!linksRows && !(pointsToOthers && (!areCodes || cells.includes('')))) return undefined;
+  const action = askIf(headerAgrees || (pointsToOthers && topics.links.isIn(header)));
   // A census also needs to know who is the employee.
   if (purpose !== 'book')
-    return { holds, advice: 'If the file has dependents, add a column "Relationship".' };
-  return {
-    holds,
-    column: repeats && isPlainLink ? 'familyId' : undefined,
-  };
+    return { holds, action, advice: 'If the file has dependents, add a column "Relationship".' };
+  return { holds, action, column: repeats && headerAgrees ? 'familyId' : undefined };
 };
 
 /** Whether the column ties dependents to other employees than the IDs or the order of the rows do. */
-function linksOtherwise({ cells, keys, names }: Judged, areDependents: readonly boolean[]): boolean {
-  const toWords = (text = '') => text.toLowerCase().replaceAll(',', ' ').split(' ').filter(Boolean);
-  const toMark = (text: string | undefined) => toWords(text).sort().join(' ');
+function linksOtherwise({ cells, keys, names }: Evidence, areDependents: readonly boolean[]): boolean {
+  const toMark = (text = '') => splitName(text).words.join(' ');
   const heads = [...cells.keys()].filter((at) => !areDependents[at]);
   const marks = heads.flatMap((at) => {
-    const own = [cells[at], keys[at], names[at], ...toWords(names[at])].map(toMark);
+    const own = [cells[at], keys[at], names[at], ...splitName(names[at] ?? '').words].map(toMark);
     return [...new Set(own)].map((mark) => ({ mark, at }));
   });
   const byMark = groupBy(marks, ({ mark }) => mark);

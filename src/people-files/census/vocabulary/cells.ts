@@ -1,4 +1,4 @@
-/** What cells say, in the notation of `phrases.ts`. A letter whose meaning depends on its neighbors is in `codes.ts`. */
+/** What cells say, in the notation of `phrases.ts`. Letters whose meaning depends on the rest of the column are in `codes.ts`. */
 
 /** The numbers are those of X12 834 enrollment files. */
 export const relationships = [
@@ -60,18 +60,14 @@ export const statuses = [
   ],
 ] as const;
 
-/** Beside these, a blank or an unknown word may mean the opposite. */
-export const presence =
-  'a, active/activo/activa, employed, current, enroll/enrolled, ft, full time, regular, employee, ee';
-
-/** `proof` is nothing but a marital status. */
+/** A `certain` word has no other meaning. A `possible` one only counts beside it. */
 export const maritalStatuses = [
-  ['proof', 'm, married, unmarried, divorced, widow/widowed/widower'],
+  ['certain', 'm, married, unmarried, divorced, widow/widowed/widower'],
   ['possible', 's, w, d, p, u, dp, sep, single, separated, [domestic] partner, unknown'],
 ] as const;
 
 export const sexes = [
-  ['proof', 'm, male'],
+  ['certain', 'm, male'],
   ['possible', 'f, female, x, u'],
 ] as const;
 
@@ -95,7 +91,7 @@ export const payKinds = [
   ['unstated', 'non exempt, regular, w2'],
 ] as const;
 
-/** From overtime pay. */
+/** Whether someone is exempt from overtime pay. */
 export const exemptions = [
   [true, 'e, ex, exempt'],
   [false, 'ne, non exempt'],

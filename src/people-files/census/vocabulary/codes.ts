@@ -1,8 +1,8 @@
-/** Letters that only the other values in their column explain. Without a rule that fits, a letter is unreadable. */
+/** Letters whose meaning depends on the other values in their column. A letter is unreadable if no rule fits. */
 import { toBase } from '../columns.ts';
 import { isOneOf } from './phrases.ts';
 
-/** The first rule that fits counts. */
+/** The first rule that fits counts. A comment above a rule names what else the letter could mean. */
 interface Code {
   readonly code: string;
   readonly means: string;
@@ -29,29 +29,28 @@ const marks: readonly Code[] = [
 const codes: Readonly<Record<string, readonly Code[] | undefined>> = {
   status: [
     // Or widowed.
-    {
-      code: 'w',
-      means: 'Waived',
-      beside: 'a, e, t, ft, pt, active, enrolled, eligible, terminated, full/part time',
-      unless: 'm, s, married, single, divorced',
-    },
-    // Or temporary.
+    { code: 'w', means: 'Waived', unless: 'm, s, married, single, divorced' },
+    // Or temporary, which is not eligible either.
     { code: 't', means: 'Terminated', beside: 'a, active' },
-    { code: 't', means: 'Terminated', unless: 'f, p, r, ft, pt, regular, full/part time' },
+    { code: 't', means: 'Not eligible' },
     // Or an intern.
     { code: 'i', means: 'Inactive', beside: 'a' },
-    // Or pending.
+    // Or pending, which is quoted, too.
     { code: 'p', means: 'Part-time', beside: 'f, ft' },
-    // Or false, or a family.
-    { code: 'f', means: 'Full-time', beside: 'p, pt' },
-    { code: 'f', means: 'Full-time', unless: 't, m, s, e, ee, single' },
-    // Or suspended, separated, or single.
+    { code: 'p', means: 'Active' },
+    // Or a family.
+    { code: 'f', means: 'Full-time', unless: 'm, s, e, ee, single' },
     { code: 's', means: 'Salaried', beside: 'h' },
     { code: 'h', means: 'Hourly', beside: 's' },
     // Or left.
-    { code: 'l', means: 'On leave', beside: 't, terminated' },
-    // Or ended, or the employee among relatives.
-    { code: 'e', means: 'Enrolled', unless: 'a, active, s, c, f' },
+    { code: 'l', means: 'On leave' },
+    // Or the employee and a spouse.
+    { code: 'e', means: 'Enrolled', unless: 's, c, f' },
+    { code: 's', means: 'Active', unless: 'e, ee, c, f, w' },
+    // Or tiers, which don't matter without dependents.
+    { code: 'f', means: 'Active', isForSingles: true },
+    { code: 'e', means: 'Active', unless: 's, c', isForSingles: true },
+    { code: 's', means: 'Active', unless: 'e, ee, c, w', isForSingles: true },
   ],
   coverage: [
     ...marks,
@@ -59,8 +58,9 @@ const codes: Readonly<Record<string, readonly Code[] | undefined>> = {
     { code: '1', means: 'Yes', unless: '2, 3, 4, 5' },
     { code: '0', means: 'No' },
     { code: 'f', means: 'Family', unless: 'm' },
-    // Or the employee and a spouse.
-    { code: 's', means: 'Employee only', beside: tiers, unless: 'e, ee, eo, i, ind*' },
+    // Single. Beside another code for the employee alone, it may be the spouse, unless that has a code, too.
+    { code: 's', means: 'Employee only', unless: 'm, e, ee, eo, i, ind*, ee/employee only' },
+    { code: 's', means: 'Employee only', beside: 'es, esp, ee/emp/employee sp/spouse' },
     // Or enrolled, with the whole family.
     { code: 'e', means: 'Employee only', beside: `${tiers}, s, c` },
     { code: 'e', means: 'Enrolled', isForSingles: true },

@@ -27,7 +27,7 @@ export const unrelated = toTopic(
   ].join(','),
 );
 
-/** These only describe a person or a job. It takes plain evidence in such a column to stop a quote. */
+/** These only describe a person or a job. Only unmistakable values in such a column stop a quote. */
 export const descriptive =
   toTopic(`dept, department, division, team, location, office, branch, site, store, region,
   floor, shift, grade, cost cent*, cc, co, business unit, company, employer, title, role, job, position, occupation,
@@ -53,6 +53,12 @@ export const medicalPolicies = toTopic(
 );
 /** In a header, this is another benefit. In a cell, it may be the medical plan. */
 export const savings = toTopic('hsa, health savings');
+/** With one of these, another benefit rules out medical coverage, as in `Dental only`. */
+export const exclusions = toTopic('only, non medical');
+/** With one of these, a yes or no is not about the coverage that is quoted. */
+export const otherCoverage = toTopic(
+  'other, outside, prior, previous, medicare, medicaid, chip, cobra, tricare',
+);
 /** What stands between benefits, as in `Medical and dental only`. */
 export const benefitFillers = toTopic(
   'and, plus, only, coverage, insurance, plan, benefit*, election*, enrollment, hsa, rx',
@@ -82,7 +88,9 @@ export const births = toTopic('birth*, dob, d o b, bday, born');
 export const ages = toTopic('age/ages');
 export const relations = toTopic('rel, relation*, type, role, code');
 export const tobacco = toTopic('tobacco, smok*, nicotine, vap*');
-export const choices = toTopic('cov, cover*, tier*, enrol*, elect*, applying, participat*, opt in');
+export const choices = toTopic(
+  'cov, cover*, tier*, enrol*, elect*, applying, participat*, opt in, include/included',
+);
 export const plans = toTopic('medical, med, health, insurance, ins, plan, benefit*');
 export const waivers = toTopic('waiv*, declin*, opt/opted out');
 export const eligibility = toTopic('elig*, active, employed');
@@ -92,10 +100,6 @@ export const statuses = toTopic('status, stat, standing');
 export const endings =
   toTopic(`end, ends, ended, term, termed, terminat*, stop, last day, separat*, cancel*, exp, expir*,
   left, exit, resign*, retire*, inactive, until, through, thru`);
-/** Dates that are in the past for people who are still there. */
-export const beginnings =
-  toTopic(`hire*, start*, begin*, since, seniority, anniversary, raise, promot*, effective,
-  effectuated, created, updated, modified, sign*, submi*, sync*, enrolled, sold`);
 export const returns = toTopic('rehire*, re hire*, return*, reinstat*');
 
 export const pay = toTopic(
@@ -115,7 +119,7 @@ export const headcounts =
   enrollee*, insured*, on [the] policy/plan/application/app`);
 export const links =
   toTopic(`family, fam, household, hh, subscriber, sponsor, policy, contract, case, application, app, ffm,
-  cert, certificate, member, account, acct, of`);
+  cert, certificate, member, account, acct, of, belongs to, link*, parent`);
 export const identifiers = toTopic('id, number, no, num, seq*, ssn');
 
 /** These leave the meaning of a header as it is. Any other word may reverse it, as in `Other coverage`. */

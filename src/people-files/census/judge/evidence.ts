@@ -1,11 +1,11 @@
-/** A column under judgment, and what may be found in it. */
+/** What a judge sees of a column, and what it can find. */
 import type { Column, Purpose } from '../columns.ts';
 import { readCodes } from '../vocabulary/codes.ts';
 import type { Topic } from '../vocabulary/phrases.ts';
 import { children, fillers, spouses } from '../vocabulary/topics.ts';
 
-/** What is known about the table. Its lists have an entry for each row. */
-export interface Known {
+/** What the recognized columns say about the table. Its lists have an entry for each row. */
+export interface TableFacts {
   readonly purpose: Purpose;
   /** An end date from this day on changes nothing. */
   readonly cutoff: string;
@@ -20,10 +20,10 @@ export interface Known {
   readonly names: readonly string[];
 }
 
-export interface Judged extends Known {
+export interface Evidence extends TableFacts {
   /** In lowercase words. */
   readonly header: string;
-  /** Whether the header only describes a person or a job. Then it takes plain evidence to stop a quote. */
+  /** Whether the header only describes a person or a job, such as `Department`. */
   readonly isDescriptive: boolean;
   readonly cells: readonly string[];
   /** Each once, without blanks. */
@@ -33,36 +33,38 @@ export interface Judged extends Known {
 export interface Finding {
   /** Such as `statuses`. */
   readonly holds: string;
-  /** A column's name. There is none if the file can be read with it, but the result might be wrong. */
+  /** Whether to read the column, to stop and ask because it clearly changes a price, or to go on with a remark. */
+  readonly action: 'use' | 'ask' | 'remark';
+  /** The column's meaning, if one fits the whole header. */
   readonly column?: string | undefined;
-  /** Whether header and values together leave no doubt about it. */
-  readonly isCertain?: boolean;
   /** What to do if no meaning fits. */
   readonly advice?: string;
 }
 
 /** Returns undefined to leave the column to the next judge. */
-export type Judge = (column: Judged) => Finding | 'harmless' | undefined;
+export type Judge = (column: Evidence) => Finding | 'harmless' | undefined;
+
+export const askIf = (isClear: boolean): Finding['action'] => (isClear ? 'ask' : 'remark');
 
 export const most = (values: readonly string[], test: (text: string) => boolean): boolean =>
   values.filter(test).length >= values.length / 2;
 
-/** Blanks for all dependents only show that the column is about employees. */
-export function hasBlanks({ cells, areDependents }: Judged): boolean {
+/** Dependents' blanks don't count if all are blank, because the column is then about employees. */
+export function hasBlanks({ cells, areDependents }: Evidence): boolean {
   const isForAll = cells.some((text, at) => text !== '' && areDependents?.[at]);
   return cells.some((text, at) => text === '' && (isForAll || !areDependents?.[at]));
 }
 
 /** Whether the column tells any employees apart. */
-export const varies = (column: Judged): boolean => column.values.length > 1 || hasBlanks(column);
+export const varies = (column: Evidence): boolean => column.values.length > 1 || hasBlanks(column);
 
-/** Returns the values as a column with this meaning would have them, with words for its codes. */
-export function readAsColumn({ values, dependentCount }: Judged, name: string): string[] {
+/** Returns the values as a column with this meaning would read them, with words for its codes. */
+export function readAsColumn({ values, dependentCount }: Evidence, name: string): string[] {
   const words = readCodes(name, values, dependentCount > 0);
   return values.map((text) => words.get(text) ?? text);
 }
 
-/** Whether a header mentions the first topic, and has no words beyond the topics but fillers. */
+/** Whether a header mentions the first topic, and all its other words are fillers or belong to these topics. */
 export function isOnlyAbout(header: string, topic: Topic, ...others: readonly Topic[]): boolean {
   const rest = [topic, ...others, fillers].reduce((words, each) => each.removeFrom(words), header);
   return topic.isIn(header) && rest === '';
@@ -70,7 +72,7 @@ export function isOnlyAbout(header: string, topic: Topic, ...others: readonly To
 
 export const namesDependent = (header: string): boolean => spouses.isIn(header) || children.isIn(header);
 
-/** Splits `child 2 smoker` into `child2.`, which begins that dependent's columns, and `smoker`. */
+/** Splits `child 2 smoker` into `child2.`, the prefix of that dependent's columns, and `smoker`. */
 export function splitPerson(header: string): { readonly prefix: string; readonly rest: string } {
   if (spouses.isIn(header)) return { prefix: 'spouse.', rest: spouses.removeFrom(header) };
   const words = children.removeFrom(header).split(' ');
