@@ -33,7 +33,7 @@ export function readRatingArea(text: string): number | undefined {
 /** Reads a share from 0 to 1: `0.9631` or `96.31%`. */
 export function readShare(text: string): number | undefined {
   const isPercent = text.endsWith('%');
-  // No share has thousands.
+  // A share is at most 1, so a comma must be decimal.
   const number = readNumber(text.replace(/\s*%$/, '').replace(',', '.'), exact);
   const share = number !== undefined && isPercent ? Number((number / 100).toFixed(10)) : number;
   return share !== undefined && share <= 1 ? share : undefined;
@@ -45,7 +45,7 @@ export function readCovered(text: string): boolean | undefined {
   return /^(?:no|n|false|not covered)$/i.test(text) ? false : undefined;
 }
 
-/** Reads an amount of dollars, perhaps with whom it is for: `$2,000`, `$12000 per group`. */
+/** Reads an amount of dollars, with an optional unit: `$2,000`, `$12000 per group`. */
 export function readAmount(text: string, notation?: Notation): number | undefined {
   const [, amount = ''] = /^\$?\s*(\d.*?)(?: per (?:person|group))?$/i.exec(text) ?? [];
   return readNumber(amount, notation);
@@ -110,7 +110,7 @@ export const readCounty = (text: string): string | undefined => readCode(text.re
 export const readZipCode = (text: string): string | undefined =>
   readCode(text.replace(/(?<=^\d{5})-\d{4}$/, ''), 3);
 
-/** Reads the address of a document. */
+/** Reads a document's URL. */
 export function readAddress(text: string): string | undefined {
   return /^https?:\/\/[^\s/]+\S*$/i.test(text) && URL.canParse(text) ? text : undefined;
 }

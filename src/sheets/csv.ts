@@ -4,10 +4,10 @@ import { type Chunks, requireUtf8, toUtf8 } from './decode.ts';
 import { splitRegularCsv } from './regular-csv.ts';
 import type { Cell } from './row.ts';
 
-/** Without `record_delimiter`, the first line end of a file would have to be that of all others. */
+/** Without `record_delimiter`, every line would have to end like the first. */
 const csvFormat = {
   relax_column_count: true,
-  // A quote without its end would otherwise gather the rest of the file.
+  // An unclosed quote would otherwise swallow the rest of the file.
   max_record_size: 2 ** 20,
   // A name may contain an inch sign.
   relax_quotes: true,
@@ -17,7 +17,7 @@ const csvFormat = {
 /**
  * Parses the records of a CSV file.
  *
- * @throws {ExplainedError} while they are read, if the file is not in UTF-8 or has a quote without its end
+ * @throws {ExplainedError} while they are read, if the file is not in UTF-8 or has an unclosed quote
  */
 export async function* parseCsv(
   read: () => Chunks,
@@ -74,7 +74,7 @@ function expectLength(parser: Parser, length: number): void {
 }
 
 function toCell(text: string): Cell {
-  // Millions of cells need neither pattern.
+  // Most cells can skip both patterns, which matters with millions of them.
   if (text[0] !== "'" && !text.includes('#')) return text;
   if (/^#(?:N\/A|REF!|VALUE!|DIV\/0!|NAME\?|NUM!|NULL!|SPILL!|CALC!)$/.test(text.trim()))
     return { kind: 'fault', text };

@@ -28,7 +28,7 @@ export async function* readStream(stream: ReadableStream<Uint8Array>): Chunks {
 export const toHex = (bytes: Uint8Array): string =>
   Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
-/** The beginnings of files that are not text, in hexadecimal. */
+/** The signatures of binary files, in hexadecimal. */
 const others: readonly (readonly [beginning: string, name: string])[] = [
   ['504b0304', 'a spreadsheet or another zip archive'],
   ['d0cf11e0', 'an old spreadsheet'],
@@ -51,7 +51,7 @@ export async function* toUtf8(source: Chunks): AsyncGenerator<Uint8Array, void, 
   const other = others.find(([mark]) => hex.startsWith(mark));
   if (other !== undefined) throw new ExplainedError(`The file is ${other[1]}. Save it as text in UTF-8.`);
   if (hex.startsWith('1f8b')) yield* toUtf8(unpack(whole));
-  // JSON begins with an ASCII character, which shows UTF-16 without a byte order mark, too.
+  // JSON begins with an ASCII character, so a zero byte reveals UTF-16 even without a byte order mark.
   else if (/^(?:fffe|(?!00)..00)/.test(hex)) yield* decode(whole, 'utf-16le');
   else if (/^(?:feff|00(?!00))/.test(hex)) yield* decode(whole, 'utf-16be');
   else yield* whole;
@@ -91,7 +91,7 @@ export async function* requireUtf8(source: Chunks): AsyncGenerator<string, void,
   yield decode();
 }
 
-/** Such a file is converted in memory. */
+/** Limits a Windows-1252 file, which is converted in memory. */
 const maxWindowsBytes = 64 * 2 ** 20;
 
 /** Returns a text file that is not in Unicode as UTF-8, taking it for Windows-1252, which Excel saves as "CSV". */
@@ -108,7 +108,7 @@ export async function fromWindows1252(file: NamedFile): Promise<NamedFile | unde
   }
 }
 
-/** Reads until `isEnough` of the beginning. Returns the beginning, and the whole source including it. */
+/** Peeks at a source until `isEnough`. Returns those bytes, and a source that starts over with them. */
 export async function peek(
   source: Chunks,
   isEnough: (beginning: Uint8Array) => boolean,

@@ -12,7 +12,7 @@ export interface Header {
   readonly above: readonly string[];
 }
 
-/** Returns a column name without what people vary: `Plan Year`, `plan_year` and `PLAN-YEAR` are `planyear`. */
+/** Normalizes a column name: `Plan Year`, `plan_year` and `PLAN-YEAR` are `planyear`. */
 export const squash = (name: string): string => name.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
 
 /**

@@ -6,18 +6,18 @@ export interface Notation extends NumberNotation {
   readonly order: 'day first' | 'month first' | undefined;
 }
 
-/** As CMS writes, and spreadsheets in the USA. */
+/** The notation of CMS files and US spreadsheets. */
 export const american: Notation = { thousands: ',', order: 'month first' };
 
-/** Of a number that a spreadsheet has stored as one, not as a text. */
+/** The notation of numeric cells, as opposed to numbers typed as text. */
 export const exact: Notation = { thousands: 'nothing', order: undefined };
 
-/** Learns from certain cells how a file writes the others. */
+/** Infers a file's notation from its unambiguous cells. */
 export class NotationFinder {
   readonly #decimals = new Set<string>();
   readonly #orders = new Set<Notation['order']>();
 
-  /** Notes what a text shows for certain: that of `30,50`, or of `15/4/2026`. */
+  /** Records the notation of an unambiguous text, such as `30,50` or `15/4/2026`. */
   add(text: string): void {
     const [day, one, other] = /^(\d{1,4})[./-](\d{1,2})[./-]\d{1,4}\b/.exec(text) ?? [];
     if (day !== undefined) {
@@ -29,7 +29,7 @@ export class NotationFinder {
       const [last = ''] = /[.,](?=\d+$)/.exec(number) ?? [];
       const signs = number.replaceAll(/\d/g, '');
       const isRepeated = signs.length > 1 && new Set(signs).size === 1;
-      // Only one sign before three digits may be either.
+      // A single separator before three digits, as in `1,250`, is ambiguous.
       if (isRepeated) this.#decimals.add(last === ',' ? '.' : ',');
       else if (signs.length > 1 || !isEither(number)) this.#decimals.add(last);
     }

@@ -1,6 +1,6 @@
 /**
  * Splits the records of a CSV file that a program has written by RFC 4180, several times as fast as csv-parse, which looks
- * at each byte. It decides nothing: at the first record that is in any way irregular, it stops.
+ * at each byte. It stops at the first irregular record, and leaves the rest to csv-parse.
  */
 import type { Chunks } from './decode.ts';
 
@@ -9,7 +9,7 @@ const quote = 0x22;
 const maxRecordBytes = 65_536;
 const maxChunkBytes = 32_768;
 
-/** Each record is decoded by itself. A cell that was cut out of a longer text would keep all of it in memory. */
+/** Each record is decoded by itself. A substring of a longer text would keep that whole text in memory. */
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /** `open`: the text ends within quotes. */

@@ -1,4 +1,4 @@
-/** The one way to read a cell. It has a value, is blank, is a placeholder, or is named as unreadable. */
+/** Reads cells for every file format. A cell has a value, is blank, is a placeholder, or is reported as unreadable. */
 import { type Price, readPrice } from '../plan/care/cost-sharing.ts';
 import { saysNothing } from './cells.ts';
 import { american, exact, type Notation } from './notation.ts';
@@ -26,9 +26,9 @@ export const nameTable = ({ file, sheet }: Omit<Place, 'row'>): string =>
 export interface UnreadableCell extends Place {
   readonly column: string;
   readonly value: string;
-  /** The plan's id at the insurer. */
+  /** The insurer's ID for the plan. */
   readonly plan?: string;
-  /** Default: its form is not known. */
+  /** Default: the value is not in a recognized format. */
   readonly problem?: string;
   /** Whether another cell has the value, so that nothing is missing. */
   readonly isIgnored?: true;
@@ -41,11 +41,11 @@ export interface TableRow {
   readonly cells: readonly Cell[];
   readonly columns: ReadonlyMap<string, number>;
   readonly place: Place;
-  /** How its file writes what can be read in two ways. Default: as in the USA. */
+  /** How its file writes numbers and dates. Default: US notation. */
   readonly notation?: Notation | undefined;
 }
 
-/** Makes a value of the trimmed text of a cell; undefined if the text is not in a known form. */
+/** Parses a cell's trimmed text. Returns undefined if the format is not recognized. */
 export type Parse<Value> = (text: string, notation: Notation) => Value | undefined;
 
 export type Reading<Value> =
@@ -63,7 +63,7 @@ export class Row {
   readonly #rows: readonly TableRow[];
   readonly #report: (cell: UnreadableCell) => void;
   readonly #former: readonly TableRow[];
-  /** The row if there is no other. Files of CMS have millions, so nothing is kept of their cells. */
+  /** Set if there is only one row. CMS files have millions of those, so their cells are not cached. */
   readonly #only: TableRow | undefined;
   #found: Map<string, Found | undefined> | undefined;
   #reported: Set<string> | undefined;
@@ -122,7 +122,7 @@ export class Row {
   /**
    * Like `read`, but also reports a blank cell and a placeholder.
    *
-   * @param what needs the column, for the message if there is none
+   * @param what names what requires the column, for the message if it is missing
    */
   require<Value>(column: string, parse: Parse<Value>, what = 'plan'): Value | undefined {
     const { value } = this.cell(column, parse);
@@ -159,8 +159,8 @@ export class Row {
   }
 
   /**
-   * Returns what the rows say in a column. Of cells that contradict each other, those of the first sheet count; within a
-   * sheet, none does.
+   * Returns the rows' common value in a column. If cells conflict, the first sheet wins. A conflict within one sheet
+   * leaves no value.
    */
   #find(column: string): Found | undefined {
     const row = this.#only;

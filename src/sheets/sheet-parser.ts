@@ -25,7 +25,7 @@ export interface Range {
 const maxRows = 1_048_576;
 const maxRowLength = 2 ** 20;
 
-/** A cell as spreadsheets write nearly all: without a prefix, formula, rich text, or anything to decode. */
+/** The most common kind of cell: without a prefix, formula, rich text, or anything to decode. */
 const plainCell =
   /<c r="([A-Z]+)\d+"(?: s="(\d+)")?(?: t="(\w+)")?(?:><v>([^<&\r]*)<\/v><\/c>|><is><t>([^<&\r]*)<\/t><\/is><\/c>|\/>)/y;
 const nextPlainCell = new RegExp(plainCell, 'g');

@@ -14,7 +14,7 @@ const plainAmount = /^(?:"\$"|\\?\$)?(?:#,##)?0(?:\.0+)?(?:_\))?(?:;|$)/;
  */
 export function showNumber(value: number, pattern: string, date1904: boolean): Cell {
   const exact = write(value);
-  // Spreadsheets keep fifteen digits: longer numbers, such as ids, have lost their end.
+  // Spreadsheets keep 15 digits, so longer numbers, such as IDs, have lost their last digits.
   if (Math.abs(value) >= 1e15) return fault(exact);
   if (pattern === 'General' || (value > 0 && plainAmount.test(pattern))) return number(exact);
   // Currencies do not change what a number means.
@@ -43,7 +43,7 @@ export function showNumber(value: number, pattern: string, date1904: boolean): C
 const number = (text: string): Cell => ({ kind: 'number', text });
 const fault = (text: string): Cell => ({ kind: 'fault', text });
 
-/** Without the noise of binary fractions, which spreadsheets do not show either. */
+/** Rounds away floating-point noise, as spreadsheets do. */
 function write(value: number): string {
   const text = String(value);
   return text.length <= 15 ? text : String(Number(value.toPrecision(15)));

@@ -24,9 +24,9 @@ export interface Table {
 
 /** A title and blank rows may stand above the header. */
 const maxRowsAboveHeader = 20;
-/** How much of a file may show what it is. */
+/** How much of a file is read to detect its format. */
 const maxBeginningBytes = 65_536;
-/** A workbook is not read from front to back, so one in an archive is held in memory, still packed. */
+/** A workbook needs random access, so one inside an archive is held in memory, still compressed. */
 const maxInnerWorkbookBytes = 128 * 2 ** 20;
 
 /**
@@ -70,7 +70,7 @@ async function openWorkbook(entries: readonly ZipEntry[], name: string): Promise
   return tables;
 }
 
-/** What macOS and Excel add to a folder, and what publishers add to their data. */
+/** Files to skip: those that macOS and Excel add to a folder, and publishers' documentation. */
 const isExtra = (path: string): boolean =>
   /(?:^|\/)(?:__MACOSX\/|\.[^./]|~\$)|read[ _-]?me[^/]*$/i.test(path);
 
@@ -135,7 +135,7 @@ async function sniffDelimiter(source: Chunks, name: string): Promise<string | un
   return findDelimiter(text.trimStart());
 }
 
-/** Returns the sign that separates the most words in one of the first lines. Amounts have commas, too; a header has none. */
+/** Returns the delimiter that splits the most words in one of the first lines. Amounts have commas, too; a header has none. */
 function findDelimiter(text: string): string | undefined {
   if (/^[[{]/.test(text)) return undefined;
   const lines = text.replaceAll(/"[^"]*"/g, 'text').split(/\r?\n|\r/, maxRowsAboveHeader + 1);

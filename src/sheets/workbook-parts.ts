@@ -75,7 +75,7 @@ export async function readParts(entries: readonly ZipEntry[], file: string): Pro
   return { sheets, strings, formats, date1904, isCalculated };
 }
 
-/** Joins the runs of a text, without their phonetic guides. */
+/** Joins the runs of a rich text, skipping phonetic guides. */
 export class RichText {
   #text = '';
   #isInRun = false;
@@ -103,7 +103,7 @@ export class RichText {
   }
 }
 
-/** Spreadsheets write characters that XML lacks as `_x000D_`. */
+/** Spreadsheets escape characters that XML does not allow, as in `_x000D_`. */
 export const decodeCodes = (text: string): string =>
   text.replaceAll(/_x([\da-fA-F]{4})_/g, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
 
@@ -119,7 +119,7 @@ function collectStrings(strings: string[]): XmlListener {
   };
 }
 
-/** The formats that a file names only by number (section 18.8.30), as far as they change what a number means. */
+/** The built-in number formats (section 18.8.30) that change what a number means. */
 function findBuiltInFormat(id: number): string {
   const isIn = (first: number, last: number) => id >= first && id <= last;
   if (isIn(9, 10)) return '0.00%';

@@ -1,6 +1,6 @@
 /**
  * Streams the sheets of an xlsx file. A sheet lists its merged ranges after its cells, so it is surveyed once when the
- * file is opened. That also finds damage and excess before any row is used.
+ * file is opened. That also finds damage and exceeded limits before any row is used.
  */
 
 import { toReason } from '../lib/error-reason.ts';
@@ -55,7 +55,7 @@ export async function readWorkbook(entries: readonly ZipEntry[], file: string): 
 /**
  * Checks a sheet against the limits. Returns its merged ranges by their first row, cut to the part with values.
  *
- * @param used what the sheets so far have; this one is added
+ * @param used the running totals of the workbook, which this updates
  */
 async function survey(
   workbook: Workbook,
@@ -87,7 +87,7 @@ async function survey(
       throw new Error(`a text in row ${cell.row + 1} is missing`);
     lastRow = cell.row;
     lastColumn = Math.max(lastColumn, cell.column);
-    // Only the first cell of an array formula shows that the others have no result either.
+    // An array formula is stored only in its first cell, so a missing result there applies to its whole range.
     if (cell.range !== undefined && lacksResult(cell, workbook)) addRange(toRange(cell.range));
   };
   await readXml(entry.read(), new SheetParser(addCell, addRange));

@@ -37,8 +37,8 @@ function toXlsxCell(cell: SheetCell, format: SheetColumn['format']) {
 }
 
 /**
- * XML lacks some characters: xlsx writes them as `_x000D_`. So is a text that is the name of a property of every object,
- * because write-excel-file looks texts up in one.
+ * Escapes characters that XML does not allow, as in `_x000D_`. Also escapes a text such as `constructor`, because
+ * write-excel-file uses texts as the keys of a plain object.
  */
 function toXlsxText(value: string): string {
   const text = value.replace(/(?![\n\t])[\p{Cc}\p{Cn}\uFFFD]|_(?=x[\da-f]{4}_)/giu, toCodes);

@@ -10,7 +10,7 @@ import { toReason } from '../lib/error-reason.ts';
 import { ExplainedError } from '../lib/explained-error.ts';
 import { type Chunks, readStream } from './decode.ts';
 
-// An import reads several entries in step, so none may wait for a turn. A small chunk unpacks to at most 16 MiB.
+// An import reads several entries at once, so none may be queued. A small chunk unpacks to at most 16 MiB.
 configure({ useWebWorkers: false, maxWorkers: Number.MAX_SAFE_INTEGER, chunkSize: 16_384 });
 
 /** Seven times the federal Rate PUF. Entries are streamed, so this bounds time, not memory. */

@@ -54,7 +54,7 @@ function groupRows(rows: readonly CensusRow[], notes: string[]): Family[] {
     const continues = key === '' || (row.key === '' && key === toPlain(above?.row.name ?? ''));
     const known = continues ? above : byKey.get(key);
     if (known !== undefined && !isOtherClient(row, known.row)) {
-      checkTwins(row, known);
+      checkRepeat(row, known);
       known.dependents.push({ row, relationship: undefined });
       above = known;
       continue;
@@ -92,7 +92,7 @@ const maxCompared = 20;
 
 const isAdult = (row: CensusRow): boolean => row.readMembers(undefined).some(({ age }) => age >= adultAge);
 
-function checkTwins(row: CensusRow, { row: head, dependents }: Family): void {
+function checkRepeat(row: CensusRow, { row: head, dependents }: Family): void {
   const isFirst =
     row.birth === head.birth && !row.cells.isBlank('birth') && (toLine(row) === toLine(head) || isAdult(row));
   const isListed = dependents.slice(0, maxCompared).some((each) => toLine(each.row) === toLine(row));

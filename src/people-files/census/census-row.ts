@@ -28,8 +28,8 @@ export type Member = ListedPerson & { readonly relationship: Relationship };
 /** Beyond these, a date is more likely mistyped or in the wrong century. */
 const plausibleAges = { self: [14, 99], spouse: [14, 99], dependent: [0, 75], client: [0, 99] } as const;
 
-/** Begins the columns of a file that has `Dependent DOB` or `Dependent name` next to the employee's. */
-const apart = 'dependent.';
+/** The prefix of columns such as `Dependent DOB` and `Dependent name`, which are next to the employee's own. */
+const dependentPrefix = 'dependent.';
 
 export class CensusRow {
   /** Each names its row and column. */
@@ -96,8 +96,8 @@ export class CensusRow {
 
   /** Returns the name and date of birth, which tell that someone is listed twice; undefined without either. */
   identify(relationship: Relationship): string | undefined {
-    const isApart = relationship !== 'self' && this.table.hasDependentColumns;
-    const name = this.#readName(isApart ? apart : '');
+    const usesPrefix = relationship !== 'self' && this.table.hasDependentColumns;
+    const name = this.#readName(usesPrefix ? dependentPrefix : '');
     const birth = this.cells.text(`${this.#toPrefix(relationship)}birth`);
     return name === '' || birth === '' ? undefined : `${name} ${birth}`.toLowerCase();
   }
@@ -122,18 +122,19 @@ export class CensusRow {
 
   /** Whether the row describes the employee, and perhaps a dependent beside them. */
   get repeatsEmployee(): boolean {
-    return this.#toPrefix('dependent') === apart && this.#hasPerson('', ['birth', 'age']);
+    return this.#toPrefix('dependent') === dependentPrefix && this.#hasPerson('', ['birth', 'age']);
   }
 
   /** Whether the dependent's columns have another person than the employee's. */
   get hasOtherBeside(): boolean {
     const differs = (column: string) =>
-      !this.#isAbsent(apart + column) && this.cells.text(apart + column) !== this.cells.text(column);
+      !this.#isAbsent(dependentPrefix + column) &&
+      this.cells.text(dependentPrefix + column) !== this.cells.text(column);
     return this.birth !== '' && (differs('birth') || differs('age'));
   }
 
   get hasDependentBeside(): boolean {
-    return this.#hasPerson(apart);
+    return this.#hasPerson(dependentPrefix);
   }
 
   /** `unstated` if the cell is blank, and undefined if it is unreadable. */
@@ -192,12 +193,13 @@ export class CensusRow {
 
   /** The name of the dependent in this row. */
   get dependentName(): string {
-    return this.#readName(this.table.hasDependentColumns ? apart : '');
+    return this.#readName(this.table.hasDependentColumns ? dependentPrefix : '');
   }
 
   #toPrefix(relationship: Relationship): string {
-    return relationship !== 'self' && (this.cells.has(`${apart}birth`) || this.cells.has(`${apart}age`))
-      ? apart
+    return relationship !== 'self' &&
+      (this.cells.has(`${dependentPrefix}birth`) || this.cells.has(`${dependentPrefix}age`))
+      ? dependentPrefix
       : '';
   }
 

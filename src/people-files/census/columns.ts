@@ -45,7 +45,7 @@ export function toColumn(header: string): string | undefined {
   return [remark + bare, bare, ...longer].map(findName).find(Boolean) ?? findRelative(plain);
 }
 
-/** Returns the header without any owners, then with the last one, and so on: `Home address` ends in one. */
+/** Removes prefixes such as `employee` and `home`, and returns each step, shortest first: `address` is a prefix, too. */
 function removeOwners(plain: string): string[] {
   const owner = owners.find((word) => plain.startsWith(word));
   return owner === undefined ? [plain] : [...removeOwners(plain.slice(owner.length)), plain];

@@ -1,4 +1,4 @@
-/** What a group quote comes to, in the words that the page, the proposal and the terminal share. */
+/** The summary of a group quote, shared by the page, the proposal, and the terminal. */
 import { count } from '../../lib/count.ts';
 import { toDollars, toMoney } from '../../plan/care/cost-sharing.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
@@ -10,7 +10,7 @@ export interface QuoteSummary {
   readonly text: string | undefined;
 }
 
-/** @param plans the small-group plans to speak of, lowest premium first */
+/** @param plans the small-group plans to summarize, lowest premium first */
 export function concludeQuote(
   report: Report,
   plans: readonly GroupQuoteItem[] = report.quote.items ?? [],

@@ -16,7 +16,7 @@ export interface SavedCorrections {
 
 export const ignore = 'ignore';
 
-/** Returns a header or a value without what nobody can see or would type. */
+/** Normalizes the case and the spaces of a header or a value. */
 export const toPlain = (text: string): string => text.trim().replaceAll(/\s+/g, ' ').toLowerCase();
 
 const toKey = ({ header, value }: Correction): string =>

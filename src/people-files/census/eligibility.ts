@@ -57,7 +57,7 @@ export function findDeparture(row: CensusRow): string | undefined {
     const [first, second = first] = readDays(text, latest);
     return first !== undefined && second !== undefined && first < day === second < day ? first : undefined;
   };
-  // Hire dates matter too seldom for an unreadable one to be a problem.
+  // An unreadable hire date is ignored, because hire dates rarely change the result.
   const starts = (row.table.byMeaning.get('startDate') ?? []).filter(([name]) => !row.cells.isBlank(name));
   const [first] = starts;
   if (

@@ -82,9 +82,9 @@ function sortRows(sheets: readonly (readonly CensusRow[])[], mayShareKey: MaySha
   const addEmployee = (row: CensusRow): number => {
     const family = { row, dependents: [] };
     const [key, person] = [row.key, row.identify('self')];
-    const twin = byKey.get(key) ?? byPerson.get(person);
-    if (twin !== undefined && !mayShareKey(row, twin.row)) refuseTwins(row, twin.row);
-    if (key !== '') byKey.set(key, twin ?? family);
+    const duplicate = byKey.get(key) ?? byPerson.get(person);
+    if (duplicate !== undefined && !mayShareKey(row, duplicate.row)) refuseDuplicates(row, duplicate.row);
+    if (key !== '') byKey.set(key, duplicate ?? family);
     if (person !== undefined) byPerson.set(person, family);
     return families.push(family) - 1;
   };
@@ -114,7 +114,7 @@ function sortRows(sheets: readonly (readonly CensusRow[])[], mayShareKey: MaySha
   return { families, byKey, dependents };
 }
 
-function refuseTwins(one: CensusRow, other: CensusRow): void {
+function refuseDuplicates(one: CensusRow, other: CensusRow): void {
   const column = one.key === '' || one.key !== other.key ? 'birth' : one.table.keyColumn;
   const toProblem = ({ place }: CensusRow) =>
     `is also the ${nameHead(one)} in row ${place.row}: list each person once, with their relationship`;

@@ -37,7 +37,7 @@ export function findMarks(named: ReadonlyMap<string, Contents>): Marks {
   const roles = named.get('relationship')?.texts ?? [];
   const isDependent = (at: number) => Boolean(roles[at]) && readRelationship(roles[at] ?? '') !== 'self';
   const hasTiers = own.some(({ values }) => values.some(isTier));
-  // If only employees are marked, only a tier or a `No` shows that the column is not meant for dependents.
+  // A column that marks only employees still applies to dependents, unless the file has a tier or a `No`.
   const isForAll = ({ name, values }: (typeof columns)[number]) =>
     toBase(name) === 'coverage' && !hasTiers && values.length > 0 && values.every(isYes);
   const marked = own.filter(

@@ -142,13 +142,13 @@ function take(taken: Taken, column: ReadColumn, name: string): void {
   const first = taken.get(name);
   const reads = findReads(name);
   // Two columns named `Election` are for two benefits.
-  const isTwin =
+  const isDuplicate =
     (name === 'coverage' || name === 'waived') &&
     [first, column].every(
       (each) => each?.source === 'header' && toPlain(each.wording) === toPlain(column.wording),
     );
   let free = name;
-  for (let count = 2; reads === 'each' && !isTwin && taken.has(free); count++) free = `${name}#${count}`;
+  for (let count = 2; reads === 'each' && !isDuplicate && taken.has(free); count++) free = `${name}#${count}`;
   const isWeaker = first !== undefined && rank(column) === weak && rank(first) < weak;
   column.name = taken.has(free) ? undefined : free;
   if (first === undefined || column.name !== undefined) {

@@ -30,7 +30,7 @@ export function listLines({ census, quote }: Report): Line[] {
 export const listMissing = (report: Report): Line[] =>
   listLines(report).filter(({ leftOut, result }) => leftOut === 'Unreadable' || result?.error);
 
-/** Returns all that makes the result incomplete. */
+/** Returns every problem that makes the result incomplete. */
 export function listProblems(report: Report): string[] {
   const { file, problems } = report.census;
   const failed = listLines(report).flatMap(({ row, result }) =>
@@ -120,7 +120,7 @@ const leftOutReasons = {
 
 const warningCodes = ['fictional', 'no-plans', 'landscape-differs'];
 
-/** Returns what must be read before the figures. */
+/** Returns the warnings that go above the figures. */
 export function listWarnings({ quote: { planYear, assumptions } }: Report): string[] {
   const notes = assumptions.filter(({ code }) => warningCodes.includes(code)).map(({ text }) => text);
   return [warnIfYearIsOver(planYear, new Date()) ?? [], notes].flat();

@@ -18,7 +18,7 @@ const mainServices = [
 
 export const listQuoted = ({ employees }: Census) => employees.filter(({ facts }) => facts !== undefined);
 
-/** Names, ids and dates of birth stay behind. */
+/** Leaves out names, IDs, and dates of birth. */
 export function toGroupRequest(census: Census, terms: Terms): GroupQuoteRequest {
   const employees = census.employees.flatMap(({ facts }) => facts ?? []);
   return terms.kind === 'ichra'

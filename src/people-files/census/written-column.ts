@@ -28,7 +28,7 @@ export interface WrittenColumn extends Contents {
   readonly layoutOrder: number | undefined;
 }
 
-interface Said {
+interface ColumnSettings {
   readonly purpose: Purpose;
   readonly corrections: readonly Correction[];
   readonly layout: Layout | undefined;
@@ -52,12 +52,16 @@ export function replaceValues(
   );
 }
 
-export function toWrittenColumn(title: Title, written: readonly Cell[], said: Said): WrittenColumn {
+export function toWrittenColumn(
+  title: Title,
+  written: readonly Cell[],
+  settings: ColumnSettings,
+): WrittenColumn {
   const { header } = title;
-  const own = said.corrections.filter((each) => toPlain(each.header) === toPlain(header));
+  const own = settings.corrections.filter((each) => toPlain(each.header) === toPlain(header));
   const corrected = new Map(own.map(({ value, meaning }) => [value && toPlain(value), meaning]));
   const meaning = corrected.get(undefined);
-  const listed = said.layout && findInLayout(said.layout, header);
+  const listed = settings.layout && findInLayout(settings.layout, header);
   const codes = new Map(Object.entries(listed?.values ?? {}).map(([code, text]) => [squash(code), text]));
   const wording = meaning ?? (listed && (listed.meaning ?? ignore)) ?? title.wording;
 
@@ -67,8 +71,8 @@ export function toWrittenColumn(title: Title, written: readonly Cell[], said: Sa
     hasStatuses ? toEligibility(corrected.get(toPlain(text)) ?? text, header) : maskStatuses(text);
   const cells = written.map((cell) => {
     const text = textOf(cell);
-    const shown = missing.has(text) ? '' : said.hide(text, isSecret);
-    const kept = said.purpose === 'book' ? hideStatus(shown) : shown;
+    const shown = missing.has(text) ? '' : settings.hide(text, isSecret);
+    const kept = settings.purpose === 'book' ? hideStatus(shown) : shown;
     return kept === text ? text && cell : kept;
   });
   const contents = toContents(cells, new Map(cells.map(textOf).map((text) => [text, text])));

@@ -25,7 +25,7 @@ export interface LayoutColumn {
   readonly values: Readonly<Record<string, string>>;
 }
 
-/** Users choose the columns of a report, so a few must do. One alone may be chance. */
+/** Users choose which columns a report has, so two typical headers are enough. One may be a coincidence. */
 const minRecognized = 2;
 
 // The generator has checked each layout.

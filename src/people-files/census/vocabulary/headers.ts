@@ -136,7 +136,7 @@ export const meanings = {
     headers: '[pay/salary/income] frequency/period/schedule',
     for: homes,
   },
-  /** From overtime pay. Only tells who is paid by the hour. */
+  /** Exempt from overtime pay. Only tells who is paid by the hour. */
   exempt: {
     label: 'exempt',
     headers: 'flsa [status/code/type/description/class/classification], [flsa/overtime] exempt [status]',
