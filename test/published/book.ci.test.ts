@@ -209,6 +209,52 @@ test('a proposal does not tell a client a current premium that the export contra
   await link('All clients').click();
 });
 
+test('a typo is corrected on the client’s page, and the next export changes only the rest', async () => {
+  const update = async (income: number, plan: string) => {
+    await press('Update the list');
+    await choose(['Client,ZIP,Income,DOB,Current plan', `Ty Typo,77004,${income},8/33/1970,${plan}`]);
+    await press('Apply the update');
+    await press('Keep them');
+    await page.getByLabel('Search clients').fill('Typo');
+    await link('Ty Typo').click();
+  };
+  await update(45_000, 'Bayou Lantern Silver');
+  await expectShown('"8/33/1970" is not a valid date');
+  await expectGoodView(page);
+  await page.getByLabel('Date of birth').fill('1970-08-23');
+  await press('Save');
+  await expectShown('coverage for Ty Typo', 'born 8/23/1970');
+  // The plan finder gets the ID of the plan that the file names, which is not a change.
+  await link('Open in the plan finder').click();
+  await link('Save household').click();
+  await press('Save');
+  await expectShown('Your changes');
+  await link('All clients').click();
+  await update(47_000, '98101TX0010004');
+  await press('Correct the household');
+  const values = ['Yearly household income', 'Current plan', 'Date of birth'].map((label) =>
+    page.getByLabel(label).inputValue(),
+  );
+  expect(await Promise.all(values)).toEqual(['47000', '98101TX0010004', '1970-08-23']);
+  await link('All clients').click();
+});
+
+test('a copy shows what it would change before it does', async () => {
+  const [file] = await Promise.all([page.waitForEvent('download'), press('Download a copy')]);
+  const copy = (await Bun.file(await file.path()).text()).replace(
+    '"name":"Kim New"',
+    '$&,"notes":"From the laptop"',
+  );
+  await press('Update the list');
+  await page
+    .getByLabel('Choose a client list')
+    .setInputFiles({ name: 'clients.json', mimeType: 'application/json', buffer: Buffer.from(copy) });
+  await expectShown('0 clients added, 1 changed', 'Kim New: notes');
+  expect(await readStored('localStorage')).not.toContain('laptop');
+  await press('Apply the update');
+  expect(await readStored('localStorage')).toContain('laptop');
+});
+
 test('the workbook has the broker’s notes', async () => {
   const [file] = await Promise.all([page.waitForEvent('download'), press('Download (.xlsx)')]);
   const [renewals] = await openTables(Bun.file(await file.path()));

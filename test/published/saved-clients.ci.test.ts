@@ -19,17 +19,21 @@ async function openSite(name: string): Promise<Page> {
   return page;
 }
 
+async function download(page: Page) {
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Download a copy' }).click(),
+  ]);
+  return JSON.parse(readFileSync(await file.path(), 'utf8'));
+}
+
 /** Checks that nothing of the list is lost, and ends on the proposal of the client who is done. */
 async function expectWhole(page: Page, copy: string): Promise<void> {
   const expectShown = (hasText: string | RegExp) => page.getByRole('main').filter({ hasText }).waitFor();
   await expectShown('Call again on Monday');
   await expectShown(/Lee Left.*No longer in the file/);
-  const [file] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('button', { name: 'Download a copy' }).click(),
-  ]);
   const { format, version, ...list } = JSON.parse(copy);
-  expect(JSON.parse(readFileSync(await file.path(), 'utf8'))).toMatchObject(list);
+  expect(await download(page)).toMatchObject(list);
 
   await page.getByLabel('Search clients').fill('Gala');
   await expectShown('1 client found.');
@@ -58,4 +62,22 @@ describe.each(['1-64e42169'])('the list of %s opens whole', (name) => {
       .setInputFiles({ name: 'clients.json', mimeType: 'application/json', buffer: Buffer.from(copy) });
     await expectWhole(page, copy);
   });
+});
+
+test('the clients of 06dd27fa move whole, without the care that it saved by default', async () => {
+  const page = await openSite('1-06dd27fa');
+  const household = 'zipCode=77004&age=52&age=53&income=60000';
+  const savedOn = '2025-11-26';
+  const clients = [
+    { name: 'Gala Sampleton', query: `${household}&care=medium&care=medium`, savedOn },
+    { name: 'Lee Former', query: `${household}&care=diabetes&care=medium&usesTobacco=1`, savedOn },
+  ];
+  await page.evaluate((json) => localStorage.setItem('planbase-clients', json), JSON.stringify(clients));
+  await page.reload();
+  await page.getByRole('button', { name: 'Move to this list' }).click();
+  await page.getByRole('link', { name: 'Proposal for Lee Former' }).waitFor();
+  expect((await download(page)).clients).toMatchObject([
+    { name: 'Gala Sampleton', saved: { query: household, savedOn } },
+    { name: 'Lee Former', saved: { query: `${household}&care=diabetes&care=%2C&usesTobacco=1`, savedOn } },
+  ]);
 });

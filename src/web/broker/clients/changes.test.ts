@@ -1,7 +1,8 @@
 import { expect, test } from 'bun:test';
 import { addList, changeClient, saveHousehold } from './changes.ts';
 import { toClient } from './household.ts';
-import { empty, importRows, plan } from './list.fixture.ts';
+import { empty, importRows, now, plan } from './list.fixture.ts';
+import { parseList, writeList } from './list.ts';
 
 const row = (name: string, birth: string, phone = '', rest = `77004,38000,${plan}`) =>
   `"${name}",${birth},${phone},${rest}`;
@@ -26,6 +27,14 @@ test('a newer export keeps the broker’s work, removes nobody, and says what di
   expect(list.clients[0]).toMatchObject({ doneFor: 2027, notes: 'Call after 5' });
   expect(toClient(list.clients[0], 2027).household.income).toBe(41_000);
   expect((await importRows(list, [pat, sam])).list.clients[1].isMissing).toBeUndefined();
+});
+
+test('a client whose row is now for the new year has enrolled, and keeps their notes', async () => {
+  const header = 'Client,DOB,Phone,ZIP,Income,Current plan,Effective date';
+  const { list, missing, changed } = await importRows(worked, [`${pat},1/1/2027`, `${sam},1/1/2026`], header);
+  expect([missing, changed.length, changed[0].facts.at(-1)]).toEqual([[], 1, 'policy for 2027']);
+  const [client] = addList(worked, parseList(writeList(list), now)).clients;
+  expect(toClient(client, 2027)).toMatchObject({ notes: 'Call after 5', newPolicy: { planId: plan } });
 });
 
 test('the same export changes nothing, even with clients who have no name', async () => {

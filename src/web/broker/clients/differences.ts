@@ -11,7 +11,7 @@ function describe(client: SavedClient, planYear: number): Record<string, unknown
   return {
     name: ownName || name,
     plan: show('plan', facts),
-    'new policy': listed?.newPolicy,
+    [`policy for ${planYear}`]: listed?.newPolicy,
     'tax credit': [listed?.isOffExchange, listed?.ichra, listed?.losesCredit].map((each) => each || false),
     income: [show('income', facts), show('previous income', facts)],
     address: show('address', facts),

@@ -165,7 +165,9 @@ export function merge(base: Facts, own: Facts, theirs: Facts, isPartial = false)
     (topic) => show(topic, theirs) !== show(topic, base) && !(isPartial && show(topic, theirs) === ''),
   );
   const taken = changed.filter((topic) => !differs(topic, base, own));
-  const conflicts = changed.filter((topic) => !taken.includes(topic) && differs(topic, own, theirs));
+  const conflicts = changed.filter(
+    (topic) => !taken.includes(topic) && show(topic, theirs) !== '' && differs(topic, own, theirs),
+  );
 
   const inTopics = new Set<string>(Object.values(topics).flat());
   const untouched = [...theirs.query]

@@ -101,6 +101,15 @@ describe('a newer export', () => {
     expect(read(list).remarks.join()).toMatch(/"lots".*"5\/66\/1975"|"5\/66\/1975".*"lots"/);
   });
 
+  test('is merged into a household that release 64e42169 saved', async () => {
+    const { importedOn, revision, ...listed } = first.clients[0].listed;
+    const saved = { query: `${listed.query}&county=48201&drug=1_11__`, savedOn: '2026-11-27' };
+    const clients = [{ key: 1, name: 'Pat Peña', listed, saved }];
+    const json = JSON.stringify({ format: 'planbase-clients', version: 2, ...first, clients });
+    const list = await update(parseList(json, now), { Income: '70000' });
+    expect([read(list).household.income, listDrugs(list)]).toEqual([70_000, [[], ['11']]]);
+  });
+
   test('for the next year brings its plan and income to the saved drugs', async () => {
     const row = { ...cells, Income: '41000', 'Current plan': otherPlan };
     const saved = save(first, { drug: '1_11__' });
