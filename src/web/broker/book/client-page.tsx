@@ -16,7 +16,14 @@ import { useAgency } from '../../ui/print/agency.ts';
 import { AgencyForm } from '../../ui/print/agency-form.tsx';
 import { NameField } from '../../ui/print/name-field.tsx';
 import { changeClient, removeClients } from '../clients/changes.ts';
-import { findContact, findQuery, findYear, listEdits, nameClient } from '../clients/household.ts';
+import {
+  findContact,
+  findQuery,
+  findYear,
+  listConflicts,
+  listEdits,
+  nameClient,
+} from '../clients/household.ts';
 import type { SavedClient } from '../clients/list.ts';
 import { Action, StorageFault } from '../clients/list-notes.tsx';
 import type { OpenList } from '../clients/use-list.ts';
@@ -165,7 +172,8 @@ function Advice({
 
 function Edits({ client, planYear }: { readonly client: SavedClient; readonly planYear: number }) {
   const edits = listEdits(client, planYear);
-  if (edits.length === 0) return null;
+  const hasConflict = listConflicts(client, planYear).length > 0;
+  if (edits.length === 0 && !hasConflict) return null;
   return (
     <section>
       <h2>Your changes</h2>
@@ -174,6 +182,7 @@ function Edits({ client, planYear }: { readonly client: SavedClient; readonly pl
           {topic.charAt(0).toUpperCase() + topic.slice(1)}: <b>{own}</b> (in the file: {file})
         </small>
       ))}
+      {hasConflict && <small>To confirm or change them, select Correct the household and then Save.</small>}
     </section>
   );
 }

@@ -104,9 +104,10 @@ export function listEdits(client: Sources, planYear: number) {
   const { saved, listed } = client;
   if (saved === undefined || listed === undefined) return [];
   const [own, file] = [findFacts(client, planYear), findFacts({ listed }, planYear)];
+  const blank = listed.problems.length > 0 ? 'unreadable' : 'none';
   return topicNames
     .filter((topic) => differs(topic, own, file))
-    .map((topic) => ({ topic, own: show(topic, own) || 'none', file: show(topic, file) || 'none' }));
+    .map((topic) => ({ topic, own: show(topic, own) || 'none', file: show(topic, file) || blank }));
 }
 
 /** A conflict is over once the export agrees with the broker. */
