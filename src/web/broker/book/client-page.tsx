@@ -187,6 +187,8 @@ function Edits({ client, planYear }: { readonly client: SavedClient; readonly pl
   );
 }
 
+const hasPlanId = (query: Query): boolean => parseObjectId(query.get('currentPlan') ?? '') !== undefined;
+
 function Actions({
   client,
   open,
@@ -196,9 +198,10 @@ function Actions({
   const [query, year] = [findQuery(client, open.list.planYear), findYear(client)];
   // An export names a plan by its insurer's ID, and may leave the county to the ZIP code.
   const found = {
-    ...(!parseObjectId(query.get('currentPlan') ?? '') && { currentPlan: row?.request?.currentPlan ?? '' }),
+    ...(!hasPlanId(query) && { currentPlan: row?.request?.currentPlan ?? '' }),
     ...(row?.quote && { county: row.quote.county }),
   };
+  const asSaved = parseQuery(saved?.query);
   const remove = () => {
     if (!confirm(`Delete ${nameClient(client)}?`)) return;
     open.change((list) => removeClients(list, (each) => each.key === key));
@@ -216,7 +219,12 @@ function Actions({
         Open in the plan finder
       </a>
       {saved && year !== open.list.planYear && (
-        <a href={toHref({ planYear: `${year}`, ...opened }, parseQuery(saved.query))}>
+        <a
+          href={toHref(
+            { planYear: `${year}`, ...opened, ...(!hasPlanId(asSaved) && { currentPlan: '' }) },
+            asSaved,
+          )}
+        >
           Open as saved, for {year}
         </a>
       )}

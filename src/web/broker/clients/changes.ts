@@ -47,49 +47,56 @@ export function saveHousehold(
   return known ? changeClient(list, known.key, { saved }) : addClients(list, [{ id: '', name, saved }]);
 }
 
-interface Changed {
-  readonly client: SavedClient;
-  readonly facts: readonly string[];
-  /** What the file says differently, although the broker has changed it, too. The broker's change stays. */
-  readonly conflicts: readonly Conflict[];
-}
-
 /** What an export or a copy does to the list. */
 export interface Update {
   readonly list: ClientList;
   readonly added: readonly SavedClient[];
-  readonly changed: readonly Changed[];
+  readonly changed: readonly Difference[];
+  /** Where the file differs from what the broker has changed, which stays. */
+  readonly conflicts: readonly Difference[];
   readonly missing: readonly SavedClient[];
 }
 
-/** @param update returns a known client as they are afterward, given the one that arrives for them */
+export interface Difference {
+  readonly client: SavedClient;
+  /** Such as `income`. */
+  readonly facts: readonly string[];
+}
+
+/** @param update returns a client of the list as they are afterward, given the same client in the file */
 function updateList(
   list: ClientList,
   arriving: readonly SavedClient[],
-  update: (known: SavedClient, found: SavedClient | undefined) => Pick<Changed, 'client' | 'conflicts'>,
-): Update {
+  update: (
+    known: SavedClient,
+    found: SavedClient,
+  ) => { client: SavedClient; conflicts?: readonly Conflict[] },
+): Omit<Update, 'missing'> {
+  const { planYear } = list;
   const matches = matchClients(list.clients, arriving);
   const byKnown = new Map([...matches].map(([found, known]) => [known, found]));
-  const known = list.clients.map((old) => {
-    const { client, conflicts } = update(old, byKnown.get(old));
-    const seen = listConflicts(old, list.planYear);
-    const isNew = (conflict: Conflict) => !seen.includes(conflict);
-    return {
-      client,
-      facts: byKnown.has(old) ? listDifferences(old, client, list.planYear) : [],
-      conflicts: [...new Set([...conflicts, ...listConflicts(client, list.planYear).filter(isNew)])],
-    };
+  const changed: Difference[] = [];
+  const conflicts: Difference[] = [];
+  const clients = list.clients.map((old) => {
+    const found = byKnown.get(old);
+    if (found === undefined) return old;
+    const { client, conflicts: withCopy = [] } = update(old, found);
+    const known = listConflicts(old, planYear);
+    const withExport = listConflicts(client, planYear).filter((conflict) => !known.includes(conflict));
+    changed.push({ client, facts: listDifferences(old, client, planYear) });
+    conflicts.push({ client, facts: [...new Set([...withCopy, ...withExport])] });
+    return client;
   });
-  const clients = known.map(({ client }) => client);
   const updated = addClients(
     { ...list, clients },
     arriving.filter((each) => !matches.has(each)),
   );
+  const hasFacts = ({ facts }: Difference) => facts.length > 0;
   return {
     list: updated,
     added: updated.clients.slice(clients.length),
-    changed: known.filter(({ facts, conflicts }) => facts.length + conflicts.length > 0),
-    missing: clients.filter(({ isMissing }) => isMissing),
+    changed: changed.filter(hasFacts),
+    conflicts: conflicts.filter(hasFacts),
   };
 }
 
@@ -102,24 +109,13 @@ export function importBook(list: ClientList, book: Book, today: string): Update 
     listed: { ...toListed(client, book), importedOn: today, revision: 0 },
   }));
   const remarks = [...book.notes, ...book.leftOut.map((each) => `Left out: ${describeLeftOut(each)}`)];
-  return updateList(
-    { ...list, planYear: book.planYear, importedOn: today, remarks },
-    arriving,
-    (old, found) => {
-      if (!found?.listed) return { client: old.listed ? { ...old, isMissing: true } : old, conflicts: [] };
-      const listed = { ...found.listed, revision: (old.listed?.revision ?? 0) + 1 };
-      const wasCanceled = listed.newPolicy?.isCanceled && !old.listed?.newPolicy?.isCanceled;
-      const client = {
-        ...old,
-        name: found.name,
-        listed,
-        saved: rebase(old, listed),
-        isMissing: undefined,
-        ...(wasCanceled && { doneFor: undefined }),
-      };
-      return { client, conflicts: [] };
-    },
-  );
+  const clients = list.clients.map((client) => (client.listed ? { ...client, isMissing: true } : client));
+  const start = { ...list, planYear: book.planYear, importedOn: today, remarks, clients };
+  const update = updateList(start, arriving, (old, found) => {
+    const listed = found.listed && { ...found.listed, revision: (old.listed?.revision ?? 0) + 1 };
+    return { client: { ...old, name: found.name, listed, saved: rebase(old, listed), isMissing: undefined } };
+  });
+  return { ...update, missing: update.list.clients.filter(({ isMissing }) => isMissing) };
 }
 
 /** Positive if the first is from a later export. */
@@ -134,8 +130,7 @@ function joinNotes(own = '', copy = ''): string | undefined {
   return [own, ...copy.split('\n').filter((line) => !own.includes(line))].join('\n');
 }
 
-function takeFromCopy(own: SavedClient, copy: SavedClient | undefined) {
-  if (copy === undefined) return { client: own, conflicts: [] };
+function takeFromCopy(own: SavedClient, copy: SavedClient) {
   const { name, listed, isMissing } = compareExports(copy.listed, own.listed) > 0 ? copy : own;
   const { saved, conflicts } = combine(rebase(own, listed), rebase(copy, listed), listed);
   const client = {
@@ -163,7 +158,10 @@ export function importCopy(list: ClientList, copy: ClientList): Update {
   const { importedOn, remarks } =
     isEmpty || compareExports(findLatest(copy), findLatest(list)) > 0 ? copy : list;
   const planYear = isEmpty ? copy.planYear : Math.max(list.planYear, findLatest(copy)?.planYear ?? 0);
-  return updateList({ ...list, planYear, importedOn, remarks }, copy.clients, takeFromCopy);
+  return {
+    ...updateList({ ...list, planYear, importedOn, remarks }, copy.clients, takeFromCopy),
+    missing: [],
+  };
 }
 
 export const addList = (list: ClientList, copy: ClientList): ClientList => importCopy(list, copy).list;

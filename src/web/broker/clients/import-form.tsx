@@ -13,7 +13,7 @@ import { askWorker } from '../../ui/worker/ask.ts';
 import { ColumnReview } from '../spreadsheet/column-review.tsx';
 import { FilePicker } from '../spreadsheet/file-picker.tsx';
 import { type Source, toSource, toSpreadsheet } from '../spreadsheet/source.ts';
-import { importBook, importCopy, type Update } from './changes.ts';
+import { type Difference, importBook, importCopy, type Update } from './changes.ts';
 import { nameClient } from './household.ts';
 import { type ClientList, readCopy } from './list.ts';
 import type { OpenList } from './use-list.ts';
@@ -23,7 +23,7 @@ const [minYear, maxYear] = [2000, 2999];
 
 /** A file that has been read, and is not in the list yet. */
 interface Pending {
-  readonly isCopy: boolean;
+  readonly file: File;
   readonly apply: (list: ClientList) => Update;
   /** The status if it starts the list. */
   readonly summary: string;
@@ -42,7 +42,7 @@ interface State {
 }
 
 const describeUpdate = ({ added, changed, missing }: Update): string =>
-  `${count(added.length, 'client')} added, ${changed.length} changed, ${missing.length} no longer in the file.`;
+  `${count(added.length, 'client')} added, ${changed.length} changed${missing.length > 0 ? `, ${missing.length} no longer in the file` : ''}.`;
 
 const describeRead = ({ file, clients, leftOut }: Book): string =>
   `${count(clients.length, 'client')} read from ${file}.${leftOut.length > 0 ? ` ${leftOut.length} left out, for the reasons below the list.` : ''}`;
@@ -67,7 +67,7 @@ export function useImport(open: OpenList) {
   const pending = useMemo((): Pending | undefined => {
     if (book === undefined || source === undefined) return state.copy;
     const today = findToday();
-    return { isCopy: false, apply: (list) => importBook(list, book, today), summary: describeRead(book) };
+    return { file: source.file, apply: (list) => importBook(list, book, today), summary: describeRead(book) };
   }, [book, source, state.copy]);
   const take = ({ apply }: Pending, status: string) => {
     open.change((list) => apply(list).list);
@@ -85,7 +85,7 @@ export function useImport(open: OpenList) {
       const summary = `${count(other.clients.length, 'client')} added from ${file.name}.`;
       return change({
         ...nothing,
-        copy: { isCopy: true, apply: (list) => importCopy(list, other), summary },
+        copy: { file, apply: (list) => importCopy(list, other), summary },
       });
     } catch (error) {
       return change({ ...nothing, error: `${file.name} was not loaded. ${toReason(error)}` });
@@ -105,7 +105,7 @@ export function ImportForm({ of: importing, open }: Props) {
   return (
     <section class="import terms card part" aria-label="Your export">
       <FilePicker
-        file={source?.file}
+        file={source?.file ?? pending?.file}
         label="Choose a client list"
         hint="A spreadsheet with names, ZIP codes, incomes, ages and plans, or a saved copy"
         isPrimary={isEmpty && source === undefined}
@@ -160,15 +160,11 @@ function Review({ of: { read, change }, source }: Pick<Props, 'of'> & { readonly
 
 function Preview({ of: importing, open, pending }: Props & { readonly pending: Pending }) {
   const update = useMemo(() => pending.apply(open.list), [open.list, pending]);
-  const describe = (kind: 'facts' | 'conflicts') =>
-    update.changed.flatMap((each) =>
-      each[kind].length > 0 ? `${nameClient(each.client)}: ${each[kind].join(', ')}` : [],
-    );
+  const describe = ({ client, facts }: Difference) => `${nameClient(client)}: ${facts.join(', ')}`;
   const parts = {
     Added: update.added.map(nameClient),
-    Changed: describe('facts'),
-    [`Different in ${pending.isCopy ? 'the copy' : 'the file'}, but your change stays`]:
-      describe('conflicts'),
+    Changed: update.changed.map(describe),
+    'Different in the file, but your change stays': update.conflicts.map(describe),
     'No longer in the file': update.missing.map(nameClient),
   };
   return (

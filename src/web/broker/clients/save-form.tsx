@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { findToday } from '../../../lib/days.ts';
 import { toMoney } from '../../../plan/care/cost-sharing.ts';
+import { toShownId } from '../../../plan/id.ts';
 import { type Query, toQuery } from '../../address/query.ts';
 import { readShopper } from '../../address/shopper.ts';
 import { listAges } from '../../messages/language.ts';
@@ -40,11 +41,15 @@ export function SaveForm(props: {
     const known = isOpened ? opened : namesake && !other && confirm(question) ? namesake : undefined;
     const household = toQuery({ view: '', page: '', plan: '', client: '', clientName: '', group: '' }, query);
     let saved: Saved = { query: `${household}`, savedOn: findToday() };
-    // The export may name the plan in other words, which is not a change by the broker.
-    if (isOpened && query.get('currentPlan') === props.openedPlan) {
-      const currentPlan = findQuery(opened, open.list.planYear).get('currentPlan') ?? '';
-      saved = { ...saved, query: `${toQuery({ currentPlan }, household)}`, planYear: findSavedYear(saved) };
-    }
+    const before = opened && findQuery(opened, open.list.planYear).get('currentPlan');
+    const plan = query.get('currentPlan');
+    // The plan finder replaces a plan's name with its ID, which is not a change by the broker.
+    if (isOpened && before && plan === props.openedPlan && toShownId(plan) !== toShownId(before))
+      saved = {
+        ...saved,
+        query: `${toQuery({ currentPlan: before }, household)}`,
+        planYear: findSavedYear(saved),
+      };
     const isStored = open.change((list) => saveHousehold(list, known?.key, name, saved), keeps);
     props.onSaved(isStored ? `${name} is saved.` : '');
     navigate(isOpened ? `#view=clients&client=${opened.id}` : '#view=clients', 'replaceState');

@@ -76,8 +76,8 @@ describe('a newer export', () => {
   test('does not replace what both have changed, and says so until the broker has looked', async () => {
     const saved = save(first, { income: '45000' });
     expect(read(await update(saved, { ZIP: '77009' })).remarks).toEqual([]);
-    const { list, changed } = await importPat(saved, { Income: '70000' });
-    expect(changed).toMatchObject([{ facts: [], conflicts: ['income'] }]);
+    const { list, conflicts } = await importPat(saved, { Income: '70000' });
+    expect(conflicts).toMatchObject([{ facts: ['income'] }]);
     expect(
       read(save(await update(list, { Income: '70000', ZIP: '77009' }), { drug: '0_11__' })),
     ).toMatchObject({
@@ -178,13 +178,16 @@ describe('a copy', () => {
   test('that was changed separately adds its changes, and says where yours stay', () => {
     const own = save(first, { drug: '0_11__', income: '45000' });
     const copy = save(first, { drug: '0_22__', income: '50000', householdSize: '3' });
-    const { list, changed } = importCopy(own, copy);
-    expect(changed).toMatchObject([{ facts: ['household', 'care and drugs'], conflicts: ['income'] }]);
+    const { list, changed, conflicts } = importCopy(own, copy);
+    expect([...changed, ...conflicts].map(({ facts }) => facts)).toEqual([
+      ['household', 'care and drugs'],
+      ['income'],
+    ]);
     expect([read(list).household, listDrugs(list)]).toMatchObject([
       { income: 45_000, householdSize: 3 },
       [['11', '22'], []],
     ]);
-    expect(importCopy(list, copy)).toMatchObject({ added: [], changed: [] });
+    expect(importCopy(list, copy)).toMatchObject({ added: [], changed: [], conflicts: [] });
   });
 
   test('and the list both get the later export, under the other’s changes', async () => {

@@ -2,11 +2,10 @@
  * The household that a broker has saved for a client. It is stored whole, and whatever differs from the export is the
  * broker's change. Each newer export is merged into it, so everything else stays up to date.
  */
-import { toQuery } from '../../address/query.ts';
 import { findFacts, findSavedYear, listConflicts } from './household.ts';
 import { toId } from './id.ts';
 import type { Conflict, Listed, Saved, SavedClient } from './list.ts';
-import { findMembers, merge, show } from './merge.ts';
+import { findMembers, merge } from './merge.ts';
 
 /** Returns the next version of a client's saved household. */
 export function toNextVersion(client: Pick<SavedClient, 'listed' | 'saved'>, next: Saved): Saved {
@@ -16,17 +15,6 @@ export function toNextVersion(client: Pick<SavedClient, 'listed' | 'saved'>, nex
   const members =
     next.members ?? findMembers(findFacts({ saved: next }, planYear).query, findFacts(client, planYear));
   return { conflicts, ...next, members, versions: [...versions, toId(versions.at(-1), next)] };
-}
-
-function withMerged(
-  saved: Saved,
-  merged: ReturnType<typeof merge>,
-  file: Listed | undefined,
-  planYear: number,
-) {
-  const isFilesPlan = show('plan', merged) === show('plan', findFacts({ listed: file }, planYear));
-  const query = isFilesPlan ? toQuery({ currentPlan: '' }, merged.query) : merged.query;
-  return { ...saved, query: `${query}`, members: merged.members, planYear };
 }
 
 /** A problem is the same one in another file or row. */
@@ -50,7 +38,7 @@ export function rebase(client: SavedClient, listed: Listed | undefined): Saved |
   const known = toProblems(client.listed);
   const conflicts = new Set<Conflict>([...listConflicts(client, planYear), ...merged.conflicts]);
   if (toProblems(listed).some((text) => !known.includes(text))) conflicts.add('problems');
-  return { ...withMerged(saved, merged, listed, planYear), conflicts: [...conflicts] };
+  return { ...saved, query: `${merged.query}`, members: merged.members, planYear, conflicts: [...conflicts] };
 }
 
 const descendsFrom = (one: Saved, { versions = [] }: Saved): boolean =>
@@ -66,7 +54,10 @@ export function combine(own: Saved | undefined, copy: Saved | undefined, listed:
   const read = (saved?: Saved) => findFacts({ listed, saved }, planYear);
   const merged = merge(read(), read(own), read(copy));
   const saved: Saved = {
-    ...withMerged(own, merged, listed, planYear),
+    ...own,
+    query: `${merged.query}`,
+    members: merged.members,
+    planYear,
     versions: [...new Set([...(own.versions ?? []), ...(copy.versions ?? [])])],
   };
   return { saved, conflicts: merged.conflicts };
