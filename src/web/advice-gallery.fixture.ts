@@ -79,6 +79,11 @@ export const households = [
     takes(20),
     { ...movesTo('A2'), ...lists('PREFERRED-BRAND', 'A1') },
   ],
+  [
+    'their variant of the successor is not loaded',
+    [silver('A1', 600, { metalLevel: 'Silver' }), silver('B1', 620)],
+    { income: 20_000 },
+  ],
   ['the insurer leaves', [silver('B1', 500), silver('C1', 520)]],
   [
     'the insurer leaves, after December 15',

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { askRenewal, plan, toTestId } from '../../plan/renewal/renewal.fixture.ts';
+import { askRenewal, limits, plan, toTestId } from '../../plan/renewal/renewal.fixture.ts';
 import { describeClient, findGroup, listAllGroups, listGroups } from './groups.ts';
 import { renewBook } from './renew-book.ts';
 
@@ -56,6 +56,7 @@ test.each([
   ['no-action', cheaper(511), {}],
   ['large-change', [plan('A1', 600), plan('B1', 600)], {}],
   ['large-change', calm, {}, { rows: [{ from: planId, to: toTestId('B1') }] }],
+  ['large-change', [plan('A1', 560), plan('B1', 500, limits(2000, 10_500))], {}],
   ['no-plan', calm, { client: { planId: '' } }],
 ])('a client belongs to %s (%#)', async (name, plans, client, options = {}) => {
   const [row] = await renewAll(plans, [client], options);

@@ -25,7 +25,7 @@ export const groups = {
   'large-saving': { title: 'Large saving', text: `Switching saves $${largeAmount} a month or more.` },
   'large-change': {
     title: 'Large change',
-    text: 'Switching saves little, but they should hear this from you.',
+    text: 'Switching saves little or has a catch, but they should hear from you.',
   },
   'no-plan': { title: 'No plan yet', text: 'They have no plan to renew.' },
   'no-action': { title: 'No action', text: 'Their plans renew with little change.' },
@@ -76,7 +76,9 @@ export function findGroup(row: Renewed): GroupName {
   if (toSaving(conclusion) >= largeAmount) return 'large-saving';
   if (increase === undefined || request?.income === undefined || declining || listDoubts(row).length > 0)
     return 'needs-checking';
-  return increase >= largeAmount || changes.length > 0 ? 'large-change' : 'no-action';
+  const { yearlySaving = 0, item } = conclusion.cheaper?.option ?? {};
+  const hasTradeOff = yearlySaving >= largeAmount * (item?.months ?? 12);
+  return increase >= largeAmount || changes.length > 0 || hasTradeOff ? 'large-change' : 'no-action';
 }
 
 /** Returns the groups of the clients who have yet to enroll. */

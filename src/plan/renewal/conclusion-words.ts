@@ -134,18 +134,13 @@ function describeSaving({ saving, option }: Conclusion): string | undefined {
 function describeStaying({ cheaper }: Conclusion): string {
   if (cheaper === undefined) return 'No other plan saves much.';
   const { item, premium, yearlySaving, worstCaseIncrease = 0 } = cheaper.option;
+  const plan = namePlan(item, premium);
+  if (cheaper.drawback === 'unknown') return `${plan}, may cost less, but we lack the details to compare it.`;
   const saves = yearlySaving
     ? `saves about ${toDollars(yearlySaving)} ${namePeriod(item)} on average`
     : 'costs less';
-  const drawbacks = {
-    drugs: 'may not cover one of their drugs',
-    risk:
-      worstCaseIncrease > 0
-        ? `costs ${toDollars(worstCaseIncrease)} more at worst`
-        : 'costs more in a bad year',
-    unknown: 'may cover less',
-  };
-  return `${namePlan(item, premium)}, ${saves}, but ${drawbacks[cheaper.drawback]}.`;
+  const risk = worstCaseIncrease > 0 ? `${toDollars(worstCaseIncrease)} more at worst` : 'more in a bad year';
+  return `${plan}, ${saves}, but ${cheaper.drawback === 'drugs' ? 'may not cover one of their drugs' : `costs ${risk}`}.`;
 }
 
 const nameLevel = ({ variantLabel, metalLevel = 'another plan' }: QuoteItem): string =>

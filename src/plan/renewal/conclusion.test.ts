@@ -113,7 +113,7 @@ test('without an estimate, only a similar plan can be the best choice', () => {
 test("a successor that lacks the household's variant is not beaten by its overstated costs", () => {
   const now = [plan('A1', 600, { metalLevel: 'Silver' }), plan('B1', 600), plan('C1', 600)];
   const { kind, cheaper } = tell(now, { income: 20_000 });
-  expect([kind, cheaper.drawback]).toEqual(['stay', 'unknown']);
+  expect([kind, cheaper.drawback, cheaper.option.yearlySaving]).toEqual(['stay', 'unknown', undefined]);
 });
 
 test('no amount is named that rests on the typical price of a specialty drug', () => {

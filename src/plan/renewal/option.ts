@@ -42,6 +42,10 @@ export const subtract = (a: number | undefined, b: number | undefined) =>
 const differInSpecialtyDrugs = ({ drugs = [] }: QuoteItem, other: QuoteItem): boolean =>
   `${drugs.map(isUncoveredSpecialty)}` !== `${other.drugs?.map(isUncoveredSpecialty) ?? []}`;
 
+/** Care in such a plan costs less than shown, so a saving against it would be overstated. */
+const lacksVariant = ({ notes = [] }: QuoteItem): boolean =>
+  notes.some(({ code }) => code === 'missing-variant');
+
 export function toOption(
   { item, rules }: Alternative,
   { renewal, subsidy }: Pick<Quote, 'subsidy'> & { readonly renewal: Renewal },
@@ -49,10 +53,13 @@ export function toOption(
   const premium = subsidy === undefined || subsidy.credit !== undefined ? round(item.netPremium) : undefined;
   const monthlySaving = subtract(round(renewal.netPremium), premium);
   const { item: successor } = renewal;
+  const isComparable =
+    successor !== undefined &&
+    monthlySaving !== undefined &&
+    !differInSpecialtyDrugs(item, successor) &&
+    (lacksVariant(item) || !lacksVariant(successor));
   const compare = (read: (plan: QuoteItem) => number | undefined) =>
-    successor === undefined || monthlySaving === undefined || differInSpecialtyDrugs(item, successor)
-      ? undefined
-      : subtract(read(item), read(successor));
+    isComparable ? subtract(read(item), read(successor)) : undefined;
   const costIncrease = compare((plan) => roundEstimate(plan.expectedYearlyCost, plan));
   const held = successor ?? renewal.previous;
   const losses: Record<Loss, boolean> = {

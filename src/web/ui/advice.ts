@@ -48,7 +48,7 @@ export function describePremium({ before, now }: Conclusion): string | undefined
 const drawbacks = {
   drugs: 'A cheaper plan below may not cover one of your drugs.',
   risk: 'A cheaper plan below costs more if you need a lot of care.',
-  unknown: 'A cheaper plan below may cover less.',
+  unknown: 'A plan below may cost less, but we lack the details to compare it with yours.',
 } as const satisfies Record<string, Text>;
 
 /** Says why no switch is advised. */

@@ -740,6 +740,7 @@ export interface Texts {
   "See lower premiums": {  };
   "What changes from {year}": { year: string | number };
   "Switching saves you {amount} a month.": { amount: string | number };
+  "A plan below may cost less, but we lack the details to compare it with yours.": {  };
   "Switching would save you {amount} a month.": { amount: string | number };
   "Lower cost, no more risk": {  };
   "A cheaper plan below may not cover one of your drugs.": {  };
@@ -802,7 +803,6 @@ export interface Texts {
   "That is {amount} less than you pay now.": { amount: string | number };
   "That is {amount} more than you pay now.": { amount: string | number };
   "Where a plan states no price, a usual one is assumed.": {  };
-  "A cheaper plan below may cover less.": {  };
   "Your plan is a PPO, and the new one is not. It may pay nothing outside its network, except in emergencies.": {  };
   "The new plan is not HSA-eligible. You could no longer add money to a health savings account.": {  };
   "This deadline is for people whose plan ends, so report that loss of coverage when you apply.": {  };
