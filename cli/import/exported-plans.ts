@@ -79,11 +79,11 @@ export class ExportedPlans implements StoredPlans {
     );
   }
 
-  async readSources(market: MarketName) {
+  async readDeclaration(market: MarketName) {
     const response = await send(this.#api, 'GET', toMarketPath(market), undefined, this.#signal);
-    if (response.ok) return ((await response.json()) as Schemas['MarketDeclaration']).sources ?? [];
+    if (response.ok) return (await response.json()) as Schemas['MarketDeclaration'];
     // With 400, no market can have such a name.
-    return response.status === 400 || response.status === 404 ? [] : undefined;
+    return response.status === 400 || response.status === 404 ? {} : undefined;
   }
 
   async *list(): AsyncGenerator<StoredPlan> {

@@ -14,7 +14,7 @@ const remedies = {
 function adviseOnRefusal(importCommand: string | undefined): string {
   const keep =
     importCommand === undefined ? 'import the files with --extract.' : `run: ${importCommand} --extract`;
-  return `To remove what they lack, add --remove-missing. To keep it, ${keep}`;
+  return `If they are right, add --remove-missing. To keep what they lack, ${keep}`;
 }
 
 export const describeNote = ({ text, remedy }: Note): string =>

@@ -1,4 +1,5 @@
 /** Keeps the plans of a JSON file from passing as the CMS plans of their markets. */
+
 import { parseObjectId } from '../../src/plan/id.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { stateOfPlan } from '../../src/plan-files/cms/values.ts';
@@ -8,6 +9,7 @@ import {
   toMarketPath,
   toSourceWithdrawal,
 } from '../../src/plan-files/declarations.ts';
+import { readSources } from '../../src/plan-files/sources.ts';
 import type { Declarer } from './declarer.ts';
 import type { ExportedPlans } from './exported-plans.ts';
 import type { ImportLine } from './sender.ts';
@@ -30,7 +32,7 @@ export async function* withdrawSources(
     const change = readChange(line.bytes);
     for (const market of change?.markets ?? []) {
       const path = toMarketPath(market);
-      if (!isDeclared.has(path)) isDeclared.set(path, (await stored.readSources(market))?.length !== 0);
+      if (!isDeclared.has(path)) isDeclared.set(path, (await readSources(stored, market))?.length !== 0);
       if (change === undefined || !isDeclared.get(path) || !(await wouldChange(change))) continue;
       await declarer.withdraw(toSourceWithdrawal(market));
       isDeclared.set(path, false);

@@ -11,7 +11,7 @@ import { type Comparison, compareMarket, givesWayToNothing } from './compare.ts'
 import type { DataFiles } from './data-files.ts';
 import { byMarket, type Edition, toKey } from './edition.ts';
 import { isNamed, type MarketName, type PublishOptions } from './options.ts';
-import { hasRealPlans } from './plan-outlines.ts';
+import { hasRealPlans } from './published-plans.ts';
 
 export interface MarketResult extends MarketName {
   readonly result: 'new' | 'replaced' | 'unchanged' | 'held' | 'removed';

@@ -1,19 +1,17 @@
-/** Compares one state and year with what is published of it, and says how it would get worse. */
-import { count } from '../../src/lib/count.ts';
-import { counties as allCounties } from '../../src/places/counties.ts';
-import { nameCounties } from '../../src/plan/quote/source.ts';
-import { checkAgainst } from '../../src/plan/rating/declaration.ts';
-import { hasPart, listVanishing } from '../../src/plan-files/vanishing.ts';
+/** Compares one state and year with what is published of it. */
+import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';
+import { listChanges } from '../../src/plan-files/comparison/describe.ts';
+import { listLosses } from '../../src/plan-files/comparison/losses.ts';
+import { findHiosId, MarketChange } from '../../src/plan-files/comparison/market-change.ts';
 import type { Folder } from '../../src/published/folder.ts';
-import type { MarketEntry } from '../../src/published/format.ts';
-import { compareCredits } from './credits.ts';
+import type { FileName, MarketEntry } from '../../src/published/format.ts';
 import { unlessDamaged } from './data-files.ts';
-import { type Outline, readOutlines } from './plan-outlines.ts';
+import { listGroups, readGroup } from './published-plans.ts';
 
 export interface Figures {
   readonly insurers: number;
-  /** Counties with a benchmark. Undefined if the plans are the same. */
-  readonly credits: number | undefined;
+  /** Counties with a benchmark. */
+  readonly credits: number;
   /** Insurers with one. */
   readonly drugLists: number;
 }
@@ -24,6 +22,8 @@ export interface Comparison {
   readonly isFictional: boolean;
   /** Whether the new plans are declared to be the whole market. */
   readonly isWhole: boolean;
+  /** What differs. Empty for a new market. */
+  readonly changes: readonly string[];
   /** Empty unless the market would get worse. */
   readonly reasons: readonly string[];
 }
@@ -36,78 +36,72 @@ export async function compareMarket(
   former: MarketEntry | undefined,
   entry: MarketEntry,
 ): Promise<Comparison> {
-  const hasSamePlans = former?.index === entry.index;
-  const now = await readOutlines(folder, entry);
-  const old = hasSamePlans ? now : former ? await readOutlines(folder, former) : [];
-  const credits = hasSamePlans ? undefined : await compareCredits(folder, former, entry);
-  const [oldLists, lists] = [
-    await listWithDrugs(folder, former, old),
-    await listWithDrugs(folder, entry, now),
-  ];
-  const [oldReal = [], real = []] = [old, now].map((plans) => plans.filter((plan) => !plan.isFictional));
-
-  async function listReasons(): Promise<string[]> {
-    if (former === undefined || oldReal.length === 0) return [];
-    if (real.length === 0) return ['its real plans would give way to the examples'];
-    const unlisted = oldLists.filter((id) => !lists.includes(id) && real.some(({ hiosId }) => hiosId === id));
-    const differing = hasSamePlans ? [] : await listDiffering(folder, former, entry);
-    return [
-      ...(await listLostPlans(oldReal, real)),
-      ...sayWhere(credits?.lost ?? [], 'the tax credit would be lost'),
-      ...sayWhere(differing, "rates would no longer agree with CMS's landscape file"),
-      ...unlisted.map((id) => `it would have no drug lists of insurer ${id}`),
-    ];
-  }
+  const [old, now] = [await openVersion(folder, former), await openVersion(folder, entry)];
+  const change = new MarketChange(entry);
+  for await (const [before, after] of pairPlans(folder, former, entry))
+    change.add(before && old.take(before), after && now.take(after));
+  const measures = change.measure(old.declared, now.declared);
+  const { benchmarks, planCount, hasOnlyExamples } = measures;
+  const [oldSource, source] = [old, now].map(({ declared }) => JSON.stringify(declared.sources));
+  const others = oldSource === source ? [] : ['it changes the date or the landscape check of its source'];
   return {
-    before: former && { insurers: countInsurers(old), credits: credits?.before, drugLists: oldLists.length },
-    after: { insurers: countInsurers(now), credits: credits?.after, drugLists: lists.length },
-    isFictional: real.length === 0,
-    isWhole: (await folder.read(entry.index)).benchmarkPlans.length > 0,
-    reasons: await listReasons(),
+    before: former && old.count(benchmarks.before),
+    after: now.count(benchmarks.after),
+    isFictional: hasOnlyExamples,
+    isWhole: Boolean(now.declared.benchmarkPlans?.length),
+    changes: former === undefined ? [] : [...listChanges(measures), ...others],
+    reasons:
+      planCount > 0 && hasOnlyExamples
+        ? ['its real plans would give way to the examples']
+        : listLosses(measures),
   };
 }
 
-const countInsurers = (plans: readonly Outline[]) => new Set(plans.map(({ insurer }) => insurer)).size;
-
-/** Returns the IDs of those insurers of the plans that have drug lists. */
-async function listWithDrugs(folder: Folder, entry: MarketEntry | undefined, plans: readonly Outline[]) {
-  const index =
-    entry?.drugLists === undefined ? undefined : await unlessDamaged(folder.read(entry.drugLists));
-  return Object.keys(index ?? {}).filter((id) => plans.some(({ hiosId }) => hiosId === id));
+/** Reads what a market has besides its plans, and counts the insurers of the plans that it is shown. */
+async function openVersion(folder: Folder, entry: MarketEntry | undefined) {
+  const read = async <Content>(name: FileName<Content> | undefined) =>
+    name === undefined ? undefined : await unlessDamaged(folder.read(name));
+  const { benchmarkPlans = [], sources = [] } = (await read(entry?.index)) ?? {};
+  const declared: MarketDeclaration = {
+    benchmarkPlans,
+    sources,
+    crosswalk: (await read(entry?.crosswalk)) ?? [],
+    zipCodes: (await read(entry?.zipCodes)) ?? [],
+  };
+  const drugIndex = await read(entry?.drugLists);
+  const [insurers, withDrugs] = [new Set<string | undefined>(), new Set<string | undefined>()];
+  return {
+    declared,
+    take(plan: Plan) {
+      const hiosId = findHiosId(plan);
+      const drugLists = hiosId === undefined ? undefined : drugIndex?.[hiosId];
+      insurers.add(hiosId ?? plan.issuer);
+      if (drugLists !== undefined) withDrugs.add(hiosId);
+      return { ...plan, drugLists };
+    },
+    count: (credits: number): Figures => ({ insurers: insurers.size, credits, drugLists: withDrugs.size }),
+  };
 }
 
-async function listLostPlans(old: readonly Outline[], now: readonly Outline[]): Promise<string[]> {
-  const reasons: string[] = [];
-  for (const [insurer, former] of Map.groupBy(old, (plan) => plan.insurer)) {
-    const ids = new Set(former.map(({ id }) => id));
-    // An insurer without a HIOS ID may have corrected its name.
-    const own = now.filter((plan) => plan.insurer === insurer || ids.has(plan.id));
-    const losses = await listVanishing({
-      id: former[0]?.hiosId,
-      lacks: (part) => !own.some((plan) => hasPart(plan, part)),
-      findFormer: async (part) => former.find((plan) => hasPart(plan, part)),
-    });
-    reasons.push(...losses.map((loss) => `it would have ${loss}`));
+/** Yields each plan as it was and as it is. It holds one file of new plans, and their former versions. */
+async function* pairPlans(
+  folder: Folder,
+  former: MarketEntry | undefined,
+  entry: MarketEntry,
+): AsyncGenerator<readonly [Plan | undefined, Plan | undefined]> {
+  const [oldGroups, groups] = [await listGroups(folder, former), await listGroups(folder, entry)];
+  async function* readOld(isWanted: (objectId: string) => boolean) {
+    for (const group of oldGroups.filter(({ objectIds }) => objectIds.some(isWanted)))
+      yield* (await readGroup(folder, group)).filter(({ objectId }) => isWanted(objectId));
   }
-  const ids = new Set(now.map(({ id }) => id));
-  const gone = old.filter(({ id }) => !ids.has(id)).length;
-  if (gone > old.length / 2)
-    reasons.push(`it would lose ${gone.toLocaleString('en-US')} of ${count(old.length, 'plan variant')}`);
-  return reasons;
-}
-
-/** Rates that nobody has checked are not known to differ, and every edit in a store makes them unchecked. */
-async function listDiffering(folder: Folder, former: MarketEntry, entry: MarketEntry): Promise<string[]> {
-  const [old, now] = [await unlessDamaged(folder.read(former.index)), await folder.read(entry.index)];
-  const [before, after] = [old ?? {}, now].map((index) => checkAgainst(index, entry.planYear, () => false));
-  return Object.keys(old?.counties ?? {}).filter(
-    (county) =>
-      before?.(county, []).source?.landscape === 'agrees' &&
-      after?.(county, []).source?.landscape === 'differs',
-  );
-}
-
-function sayWhere(counties: readonly string[], text: string): string[] {
-  const names = counties.toSorted().map((county) => allCounties.get(county)?.name ?? county);
-  return names.length === 0 ? [] : [`${text} in ${nameCounties(names)}`];
+  for (const group of groups) {
+    const plans = new Map((await readGroup(folder, group)).map((plan) => [plan.objectId, plan]));
+    for await (const before of readOld((objectId) => plans.has(objectId))) {
+      yield [before, plans.get(before.objectId)];
+      plans.delete(before.objectId);
+    }
+    for (const plan of plans.values()) yield [undefined, plan];
+  }
+  const staying = new Set(groups.flatMap(({ objectIds }) => objectIds));
+  for await (const before of readOld((objectId) => !staying.has(objectId))) yield [before, undefined];
 }

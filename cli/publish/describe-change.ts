@@ -9,9 +9,11 @@ import type { Comparison } from './compare.ts';
 export function describeChange(change: Change): string[] {
   const { state, planYear, result, reasons, former, entry, comparison } = change;
   const name = `${state} ${planYear}`;
-  const losses = reasons.map((reason) => `  ${reason[0]?.toUpperCase()}${reason.slice(1)}.`);
   if (result === 'held')
-    return [`${name}: held${former ? `, so it keeps its ${describePlans(former)}` : ''}.`, ...losses];
+    return [
+      `${name}: held${former ? `, so it keeps its ${describePlans(former)}` : ''}.`,
+      ...reasons.map(toDetail),
+    ];
   if (entry === undefined) return [`${name}: removed.`];
   if (comparison === undefined) return [`${name}: ${describePlans(entry)}, unchanged.`];
   const isResized = former !== undefined && former.planCount !== entry.planCount;
@@ -23,9 +25,12 @@ export function describeChange(change: Change): string[] {
   return [
     `${name}: ${describePlans(entry)}${size}.${explainNoCredit(planYear, comparison)}`,
     `  ${describeFigures(comparison, law[planYear] !== undefined)}.`,
+    ...comparison.changes.map(toDetail),
     ...reasons.map((reason) => `  Confirmed by --remove-missing: ${reason}.`),
   ];
 }
+
+const toDetail = (clause: string): string => `  ${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`;
 
 const describePlans = ({ planCount, counties }: MarketEntry): string =>
   `${count(planCount, 'plan variant')} in ${count(counties.split(' ').filter(Boolean).length, 'county', 'counties')}`;
@@ -40,9 +45,7 @@ function explainNoCredit(planYear: number, { after, isWhole }: Comparison): stri
 function describeFigures({ before, after }: Comparison, hasLaw: boolean): string {
   const say = (label: string, name: keyof typeof after) => {
     const [was, now] = [before?.[name], after[name]];
-    return now === undefined
-      ? []
-      : `${label}: ${now}${was === undefined || was === now ? '' : ` (was ${was})`}`;
+    return `${label}: ${now}${was === undefined || was === now ? '' : ` (was ${was})`}`;
   };
   return [
     say('Insurers', 'insurers'),

@@ -1,6 +1,7 @@
 import { expect, test } from 'bun:test';
 import fc from 'fast-check';
 import { writeMarket } from './cms/market.fixture.ts';
+import { toRow, writeLandscape } from './landscape/landscape.fixture.ts';
 import { MemoryStore } from './store.fixture.ts';
 
 const some = (...values) => fc.constantFrom(...values);
@@ -80,22 +81,36 @@ test('a withdrawn plan is named, and the market has no benchmark until it is gon
   });
 });
 
+const change = (terms) => [one, two, other].map((plan) => ({ ...plan, ...terms }));
+
 test.each([
-  ['plans', [one]],
-  ['rates', [one, { ...other, ratedAreas: [] }]],
-  ['benefits', [one, { ...other, benefits: {} }]],
-])('nothing changes if an insurer would lose all its %s, until that is confirmed', async (part, plans) => {
+  ['it would have no plans of insurer 22222', [one, two]],
+  ['it would have no rates of insurer 22222', [one, two, { ...other, ratedAreas: [] }]],
+  ['it would have no benefits of insurer 22222', [one, two, { ...other, benefits: {} }]],
+  ['it would lose ehbShare in 3 of 3 plan variants', change({ ehbShare: '' })],
+  ['the tax credit would be lost in Harris County', [{ ...one, lacksAges: ['40'] }, two, other]],
+  ['it would move premiums in 3 plan variants', change({ rate: 200 })],
+])('nothing changes if %s, until that is confirmed', async (reason, plans) => {
   const store = await open();
   const before = structuredClone(store.contents);
-  for (const replaces of [true, false]) {
-    expect(await store.import(writeMarket(plans), { replaces })).toEqual({
-      kinds: [],
-      said: [expect.stringContaining(`They have no ${part} of insurer 22222 for TX 2027.`)],
-    });
-  }
+  expect(await store.import(writeMarket(plans))).toEqual({
+    kinds: [],
+    said: [expect.stringContaining(`TX 2027: ${reason}`)],
+  });
   expect(store.contents).toEqual(before);
   await store.import(writeMarket(plans), { removesMissing: true });
   expect(store.contents).toEqual((await open(plans)).contents);
+});
+
+test('files that lack an insurer are refused even without --replace', async () => {
+  const { said } = await (await open()).import(writeMarket([one, two]), { replaces: false });
+  expect(said).toEqual([expect.stringContaining('no plans of insurer 22222')]);
+});
+
+test('a landscape file confirms amounts that move far', async () => {
+  const plans = change({ rate: 200 });
+  const files = { ...writeMarket(plans), 'landscape.csv': writeLandscape(plans.map((plan) => toRow(plan))) };
+  expect((await (await open()).import(files)).kinds).toEqual(['changed', 'changed', 'changed']);
 });
 
 test('an extract, files without silver plans, and rates alone remove nothing', async () => {

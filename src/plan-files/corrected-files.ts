@@ -1,29 +1,36 @@
 /** CMS files with a whole market are authoritative: a plan that they no longer list has been withdrawn. */
-import { groupBy } from '../lib/group-by.ts';
-import { findInsurerId, toObjectId } from '../plan/id.ts';
+import { toObjectId } from '../plan/id.ts';
 import { countsTowardBenchmark, findKind } from '../plan/kind.ts';
 import type { Plan } from '../plan/types.ts';
+import { listChanges } from './comparison/describe.ts';
+import { listLosses } from './comparison/losses.ts';
+import { measureStoredMarket } from './comparison/stored-market.ts';
 import { type Decision, type Note, type Rules, type StoredPlans, toLabel } from './decision.ts';
 import type { Scope } from './declarations.ts';
 import { readImportedPlan } from './imported-plan.ts';
-import type { Finding, Listing } from './layout.ts';
-import { hasPart, listVanishing } from './vanishing.ts';
+import type { Finding, Listing, MarketFact, Origin } from './layout.ts';
+import type { StatedPlan } from './stated-plan.ts';
 
 const maxDoubts = 10;
 
 /** Compares the markets that files list with the stored ones. */
 export class CorrectedFiles {
+  readonly #org: string;
   readonly #stored: StoredPlans | undefined;
   readonly #rules: Rules | undefined;
   readonly #scope: Scope;
   readonly #wholeIds = new Set<string>();
   /** Stored plans that the files lack, with whether that is certain. */
   readonly absent: (readonly [objectId: string, isCertain: boolean])[] = [];
-  /** What would disappear if the files were treated as complete. Empty if the rules confirm the removal. */
+  /** How markets would get worse if the files were treated as complete. Empty if the rules confirm that. */
   readonly #doubts: string[] = [];
+  /** What the files say before their listings. */
+  readonly #facts: MarketFact[] = [];
+  #landscapes: Origin['landscapes'] = [];
 
   /** @param rules undefined if stored plans stay as they are */
-  constructor(stored: StoredPlans | undefined, rules: Rules | undefined, scope: Scope) {
+  constructor(org: string, stored: StoredPlans | undefined, rules: Rules | undefined, scope: Scope) {
+    this.#org = org;
     this.#stored = stored;
     this.#rules = rules;
     this.#scope = scope;
@@ -34,8 +41,17 @@ export class CorrectedFiles {
     return this.#wholeIds.has(objectId);
   }
 
-  /** Returns the notes about the market. */
-  async add(listing: Listing): Promise<Finding[]> {
+  learn(item: Origin | MarketFact): void {
+    if (item.kind === 'origin') this.#landscapes = item.landscapes;
+    else this.#facts.push(item);
+  }
+
+  /**
+   * Returns the notes about the market.
+   *
+   * @param decide finds what the import would do with a plan
+   */
+  async add(listing: Listing, decide: (plan: StatedPlan) => Promise<Decision>): Promise<Finding[]> {
     if (this.#scope === 'extract' || !(await this.#stored?.isReadable())) return [];
     const { state, planYear, plans, isComplete } = listing;
     const listed = new Set(plans.map(({ objectId }) => objectId));
@@ -48,15 +64,35 @@ export class CorrectedFiles {
     }
     for (const objectId of listed) this.#wholeIds.add(objectId);
     for (const objectId of absent) this.absent.push([objectId, isComplete]);
-    if (!this.#rules?.removesMissing) await this.#doubt(listing, stored);
-    return [];
+    if (stored.length === 0) return [];
+
+    const name = { org: this.#org, state, planYear };
+    const isOwn = (fact: MarketFact) =>
+      fact.state === state && (fact.kind === 'zip-counties' || fact.planYear === planYear);
+    const measures = await measureStoredMarket({
+      name,
+      scope: this.#scope,
+      objectIds: new Set(stored),
+      declared: (await this.#stored?.readDeclaration(name)) ?? {},
+      facts: [...this.#facts.filter(isOwn), listing],
+      landscapes: this.#landscapes,
+      deciders: [
+        ...listing.readers.map((read) => () => decide(read())),
+        ...absent.map((objectId) => () => this.#assumeWithdrawn(objectId)),
+      ],
+    });
+    if (!this.#rules?.removesMissing)
+      this.#doubts.push(...listLosses(measures).map((loss) => `${state} ${planYear}: ${loss}`));
+    // Without rules, the stored plans stay as they are.
+    const changes = this.#rules === undefined ? [] : listChanges(measures);
+    return changes.map((change) => ({ kind: 'note', text: `${state} ${planYear}: ${change}.` }));
   }
 
-  /** Returns why the import is refused; undefined if no insurer would disappear. */
+  /** Returns why the import is refused; undefined if no market would get worse. */
   refuse(): string | undefined {
     if (this.#doubts.length === 0) return undefined;
-    const more = this.#doubts.length > maxDoubts ? `; and ${this.#doubts.length - maxDoubts} more` : '';
-    return `Nothing is imported, because the files may be only an extract. They have ${this.#doubts.slice(0, maxDoubts).join('; ')}${more}.`;
+    const more = this.#doubts.length > maxDoubts ? `. And ${this.#doubts.length - maxDoubts} more` : '';
+    return `Nothing is imported, because the files may be only an extract, or damaged. ${this.#doubts.slice(0, maxDoubts).join('. ')}${more}.`;
   }
 
   /** Decides about an absent plan. Returns undefined if it is the organization's own copy of a plan. */
@@ -83,31 +119,18 @@ export class CorrectedFiles {
     return { ...common, kind: 'deleted', revision: newest.revision, notes: [], remarks };
   }
 
-  async #doubt({ state, planYear, plans, lacking }: Listing, stored: readonly string[]): Promise<void> {
-    const listed = new Set(plans.map(({ objectId }) => findInsurerId(objectId)));
-    for (const [id, objectIds] of groupBy(stored, findInsurerId)) {
-      const losses = await listVanishing({
-        id,
-        lacks: (part) => (part === 'plans' ? !listed.has(id) : lacking[part].includes(id)),
-        findFormer: (part) =>
-          this.#findPlan(objectIds, (plan) =>
-            part === 'plans' ? this.#mayWithdraw(plan) : hasPart(plan, part),
-          ),
-      });
-      this.#doubts.push(...losses.map((loss) => `${loss} for ${state} ${planYear}`));
-    }
-  }
-
-  /** An edited plan is never withdrawn, so its absence must not block every later import. */
-  async #mayWithdraw({ objectId }: Plan): Promise<boolean> {
+  /** An absent plan counts as withdrawn, unless it was edited. That one stays, and must not block every later import. */
+  async #assumeWithdrawn(objectId: string): Promise<Decision | undefined> {
     const decision = await this.withdraw(objectId, true);
-    return decision?.notes[0]?.remedy !== 'overwrite';
+    return decision && decision.notes[0]?.remedy !== 'overwrite'
+      ? { ...decision, kind: 'deleted' }
+      : decision;
   }
 
-  async #findPlan(objectIds: readonly string[], fits: (plan: Plan) => boolean | Promise<boolean>) {
+  async #findPlan(objectIds: readonly string[], fits: (plan: Plan) => boolean) {
     for (const objectId of objectIds) {
       const plan = await this.#stored?.revisions.readPlan(objectId);
-      if (plan !== undefined && !isCopy(plan) && (await fits(plan))) return plan;
+      if (plan !== undefined && !isCopy(plan) && fits(plan)) return plan;
     }
     return undefined;
   }

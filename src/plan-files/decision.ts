@@ -1,7 +1,7 @@
 /** The decision that an import makes about each plan, and the inputs to it. */
 import type { Plan } from '../plan/types.ts';
 import type { UnreadableCell } from '../sheets/row.ts';
-import type { MarketName, Sources } from './declarations.ts';
+import type { MarketDeclaration, MarketName } from './declarations.ts';
 import type { StoredPlan } from './layout.ts';
 import type { Revisions } from './revisions.ts';
 
@@ -23,8 +23,8 @@ export interface StoredPlans {
   listCmsPlans(state: string, planYear: number): Promise<readonly string[]>;
   /** Returns the ids of all the organization's plans of a state, by default in any year. */
   listPlans(state: string, planYear?: number): Promise<readonly string[]>;
-  /** Returns what a market declares about the source of its plans; undefined if the caller may not read that. */
-  readSources(market: MarketName): Promise<Sources | undefined>;
+  /** Returns what is declared about a market; undefined if the caller may not read that. */
+  readDeclaration(market: MarketName): Promise<MarketDeclaration | undefined>;
   /** Lists the organization's plans. Absent where that would take too long. */
   list?(): AsyncIterable<StoredPlan>;
   readonly revisions: Revisions;

@@ -75,8 +75,8 @@ export interface Listing {
   readonly plans: readonly ListedPlan[];
   /** False if a row has no readable plan ID. */
   readonly isComplete: boolean;
-  /** The HIOS IDs of listed insurers that have nothing in the files of rates, or in that of benefits. */
-  readonly lacking: Readonly<Record<'rates' | 'benefits', readonly string[]>>;
+  /** Each converts one of the plans ahead of its turn, to compare the market before anything is written. */
+  readonly readers: readonly (() => StatedPlan)[];
 }
 
 export interface ListedPlan {

@@ -144,13 +144,19 @@ export class MarketSources {
       name,
       quoted: new QuotedPlans(),
       written: new Set<string>(),
-      former: this.#stored === undefined ? [] : await this.#stored.readSources(name),
+      former: this.#stored === undefined ? [] : await readSources(this.#stored, name),
       isOutdated: false,
       isAllFromCms: true,
     };
     this.#markets.set(key, market);
     return market;
   }
+}
+
+/** Returns undefined if the caller may not read them. */
+export async function readSources(stored: StoredPlans, market: MarketName): Promise<Sources | undefined> {
+  const declared = await stored.readDeclaration(market);
+  return declared && (declared.sources ?? []);
 }
 
 type Result = Omit<Sources[number], 'source'> & Pick<Sources[number]['source'], 'landscape'>;

@@ -27,7 +27,7 @@ export type Step =
   | Finding
   | Difference
   | { readonly kind: 'decision'; readonly decision: Decision }
-  /** The files may be only an extract, and the rules do not confirm removals. This is the last step. */
+  /** A stored market would get worse, and the rules do not confirm that. This is the last step. */
   | { readonly kind: 'refusal'; readonly text: string }
   /** To be sent before the decisions that follow. */
   | { readonly kind: 'withdrawal'; readonly declaration: Declaration }
@@ -52,7 +52,7 @@ export interface StepOptions extends Pick<ReadOptions, 'org' | 'states' | 'needs
 export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncGenerator<Step> {
   const { org, states, needsPlan, scope, stored, rules } = options;
   const changeable = rules === undefined ? undefined : stored;
-  const corrections = new CorrectedFiles(stored, rules, scope);
+  const corrections = new CorrectedFiles(org, stored, rules, scope);
   const items = files.read({
     org,
     states,
@@ -191,8 +191,9 @@ async function* decideAll(
   for await (const item of items) {
     if (item.kind === 'listing') {
       hasMarkets = true;
-      group.push(...(await corrections.add(item)));
-    }
+      group.push(...(await corrections.add(item, (plan) => decidePlan(plan, options, corrections))));
+    } else if (item.kind === 'origin' || item.kind === 'renewals' || item.kind === 'zip-counties')
+      corrections.learn(item);
     const refusal = item.kind === 'plan' ? corrections.refuse() : undefined;
     if (refusal !== undefined) {
       yield* await Promise.all(group.map(toStep));

@@ -62,7 +62,7 @@ export class MemoryStore {
     const result = { said: [], kinds: [] };
     for await (const step of readSteps(files, { ...options, rules: replaces ? rules : undefined })) {
       const { text, declaration, decision } = step;
-      if (text !== undefined && !/^Premiums:|only a few ages/.test(text)) result.said.push(text);
+      if (text !== undefined && !/^Premiums:|^TX \d+: it |only a few ages/.test(text)) result.said.push(text);
       if (step.cell !== undefined) result.said.push(describe(step.cell));
       result.said.push(...(step.details ?? step.outliers ?? []));
       if (declaration !== undefined) {
@@ -98,7 +98,7 @@ export class MemoryStore {
         const { revision, plan: stored } = this.#history.get(objectId)?.at(-1) ?? {};
         return stored && { revision, isSame: plan !== undefined && canonical(plan) === canonical(stored) };
       },
-      readSources: async ({ state, planYear }) => this.markets[`${state} ${planYear}`]?.sources ?? [],
+      readDeclaration: async ({ state, planYear }) => this.markets[`${state} ${planYear}`] ?? {},
       listPlans: async (state, planYear) =>
         this.#list()
           .filter((plan) => plan.state === state && plan.planYear === (planYear ?? plan.planYear))

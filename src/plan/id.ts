@@ -33,9 +33,6 @@ export const isPartOfImported = (plan: string, objectId: string): boolean =>
 /** Returns the id that a plan has at its insurer. */
 export const toShownId = (objectId: string): string => parseObjectId(objectId)?.id ?? objectId;
 
-/** Returns the HIOS ID of the insurer, with which the ID of a plan from CMS files begins. */
-export const findInsurerId = (objectId: string): string => parseObjectId(objectId)?.id.slice(0, 5) ?? '';
-
 /** Returns the `objectId` that the same plan had a year earlier; undefined if the id has no year. */
 export function toPriorYearId(objectId: string): string | undefined {
   const parts = parseObjectId(objectId);

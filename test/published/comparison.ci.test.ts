@@ -144,7 +144,11 @@ test('a store takes away neither markets nor drug data unasked', async () => {
   const before = readAll(folder);
   expect(await run(toWhole(all), { isEverything: true })).toMatchObject([
     { state: 'OK', result: 'held', reasons: [has('give way to nothing')] },
-    { state: 'TX', result: 'held', reasons: [has('drug lists of insurer 11111'), has('22222')] },
+    {
+      state: 'TX',
+      result: 'held',
+      reasons: [has('11111'), has('no drug lists of Gulf 22222'), has('3 of 3')],
+    },
   ]);
   expect(readAll(folder)).toEqual(before);
   await run(toWhole(all), { isEverything: true, removeMissing: true });

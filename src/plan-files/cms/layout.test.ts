@@ -29,7 +29,7 @@ test('lists the plans of a market before it states them, even unreadable ones an
     state: 'WY',
     planYear: 2026,
     isComplete: true,
-    lacking: { rates: [], benefits: [] },
+    readers: expect.any(Array),
     plans: [
       { objectId: 'a:11111WY0010001-01:2026', benchmark: 'silver', counties: ['56001'] },
       { objectId: 'a:11111WY0010001-04:2026', benchmark: undefined, counties: ['56001'] },

@@ -3,7 +3,7 @@
 import { equal, type JsonObject } from '../../json/value.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import { type BenefitDraft, makePlan, present } from '../../plan/document/make.ts';
-import { findInsurerId, toObjectId } from '../../plan/id.ts';
+import { toObjectId } from '../../plan/id.ts';
 import { readYear } from '../../sheets/cells.ts';
 import type { Place, UnreadableCell } from '../../sheets/row.ts';
 import type { Item, ListedPlan, Listing, ReadOptions } from '../layout.ts';
@@ -41,11 +41,12 @@ export async function* readPlans(
   const premiums = files.premiums && (yield* CmsPremiums.read(files.premiums, states, gaps));
   if (files.benefits !== undefined) yield* addBenefits(files.benefits, states, byId, gaps);
   const plans = [...byId.values()].flat();
-  for (const listing of listPlans(plans, org, files, premiums)) yield { ...listing, isComplete };
+  const convert = (plan: OpenPlan) => toStatedPlan(plan, org, files, premiums, networks);
+  for (const listing of listPlans(plans, org, premiums, convert)) yield { ...listing, isComplete };
   for (const plan of plans) {
     if (files.benefits !== undefined && plan.benefits.length === 0)
       gaps.add(`Plans without benefits in ${files.benefits.table.file}`, plan.id);
-    yield { kind: 'plan', plan: toStatedPlan(plan, org, files, premiums, networks) };
+    yield { kind: 'plan', plan: convert(plan) };
   }
   premiums?.accountForRates(`whose plan is not in ${file.table.file}`);
   yield* gaps.list();
@@ -130,8 +131,8 @@ function toStatedPlan(
 function* listPlans(
   plans: readonly OpenPlan[],
   org: string,
-  files: CmsFiles,
   premiums: CmsPremiums | undefined,
+  convert: (plan: OpenPlan) => StatedPlan,
 ): Generator<Omit<Listing, 'isComplete'>> {
   for (const [state, ofState] of groupBy(plans, (plan) => plan.state)) {
     for (const planYear of new Set(ofState.map((plan) => plan.planYear))) {
@@ -145,14 +146,8 @@ function* listPlans(
           counties: rated && premiums?.listCounties(rated),
         }),
       );
-      const insurers = [...groupBy(ofYear, ({ id }) => findInsurerId(toObjectId(org, id, planYear)))];
-      const listWithout = (has: (plan: OpenPlan) => unknown) =>
-        insurers.flatMap(([insurer, own]) => (own.some(has) ? [] : insurer));
-      const lacking = {
-        rates: premiums ? listWithout(({ rated }) => rated && premiums.find(rated).length) : [],
-        benefits: files.benefits ? listWithout(({ benefits }) => benefits.length) : [],
-      };
-      yield { kind: 'listing', state, planYear, plans: listed, lacking };
+      const readers = ofYear.map((plan) => () => convert(plan));
+      yield { kind: 'listing', state, planYear, plans: listed, readers };
     }
   }
 }

@@ -149,11 +149,9 @@ export class SinglePlans implements StoredPlans {
     return this.#list({ state, ...(planYear !== undefined && { planYear: String(planYear) }) });
   }
 
-  async readSources(market: MarketName) {
+  async readDeclaration(market: MarketName) {
     // A 400 means that no market can have this name.
-    return (
-      (await this.#api.get<Schemas['MarketDeclaration']>(toMarketPath(market), {}, [400, 404]))?.sources ?? []
-    );
+    return (await this.#api.get<Schemas['MarketDeclaration']>(toMarketPath(market), {}, [400, 404])) ?? {};
   }
 
   async #list(filters: Readonly<Record<string, string>>): Promise<string[]> {

@@ -1,0 +1,29 @@
+/** Reads the plans of a market in a folder, one file at a time. */
+import type { Plan } from '../../src/plan/types.ts';
+import { isReal } from '../../src/plan-files/comparison/market-change.ts';
+import type { Folder } from '../../src/published/folder.ts';
+import type { MarketEntry, PlanList } from '../../src/published/format.ts';
+import { unpackPlans } from '../../src/published/packed-plans.ts';
+import { unlessDamaged } from './data-files.ts';
+
+/** These skip damaged files, so that a damaged market can be replaced, and still be compared by what is left of it. */
+export async function listGroups(folder: Folder, entry: MarketEntry | undefined): Promise<PlanList> {
+  const index = entry && (await unlessDamaged(folder.read(entry.index)));
+  return (index && (await unlessDamaged(folder.read(index.plans)))) ?? [];
+}
+
+export async function readGroup(folder: Folder, { file }: PlanList[number]): Promise<Plan[]> {
+  const packed = await unlessDamaged(folder.read(file));
+  return packed === undefined ? [] : unpackPlans(packed);
+}
+
+export async function* readPlans(folder: Folder, entries: readonly MarketEntry[]): AsyncGenerator<Plan> {
+  for (const entry of entries)
+    for (const group of await listGroups(folder, entry)) yield* await readGroup(folder, group);
+}
+
+/** Reads no further than the first. */
+export async function hasRealPlans(folder: Folder, entries: readonly MarketEntry[]): Promise<boolean> {
+  for await (const plan of readPlans(folder, entries)) if (isReal(plan)) return true;
+  return false;
+}

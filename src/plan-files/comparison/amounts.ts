@@ -1,0 +1,63 @@
+/** Measures how far a plan's premiums and expected costs move for a few standard households. */
+import { noDrugData } from '../../plan/drugs/household-drugs.ts';
+import { HouseholdCosts } from '../../plan/quote/household-costs.ts';
+import { type Person, toHousehold } from '../../plan/rating/household.ts';
+import { priceHousehold, type Rates } from '../../plan/rating/premium.ts';
+import type { PlanCard } from '../../plan/rating/rate-card.ts';
+
+export const family: readonly Person[] = [{ age: 40 }, { age: 38 }, { age: 8 }];
+
+const households: readonly (readonly Person[])[] = [
+  [{ age: 21 }],
+  [{ age: 40 }],
+  [{ age: 60, usesTobacco: true }],
+  family,
+];
+
+/** An amount that differs, in cents. */
+export interface Move {
+  readonly from: number;
+  readonly to: number;
+  /** Where shoppers see it. */
+  readonly counties: readonly string[];
+}
+
+export const toShare = ({ from, to }: Move): number => Math.abs(to - from) / Math.max(from, 1);
+
+export const listCounties = (all: readonly Rates[]): string[] => [
+  ...new Set(all.flatMap(({ counties, zipCodes = {} }) => [...counties, ...Object.keys(zipCodes)])),
+];
+
+const rated = households.map((people) => toHousehold(people));
+
+/** Compares the rating areas and periods that both plans have. */
+export function listPremiumMoves(before: PlanCard, after: PlanCard): Move[] {
+  return after.rates.flatMap((rates) => {
+    const { ratingArea, validFrom } = rates;
+    const inArea = before.rates.filter((each) => each.ratingArea === ratingArea);
+    const former = inArea.find((each) => each.validFrom === validFrom) ?? inArea[0];
+    if (former === undefined) return [];
+    const counties = listCounties([rates]);
+    return rated.flatMap((household) => {
+      const [from, to] = [priceHousehold(former, household), priceHousehold(rates, household)];
+      return typeof from === 'number' && typeof to === 'number' && from !== to ? { from, to, counties } : [];
+    });
+  });
+}
+
+/** Returns a function that compares the expected yearly cost of care, without premiums. */
+export function measureCare(state: string, planYear: number): (before: PlanCard, after: PlanCard) => Move[] {
+  const market = { county: '', planYear, cards: [], declared: undefined };
+  const models = households.map((members) => {
+    const people = [...members];
+    return new HouseholdCosts({ people, include: ['expectedCost'] }, people, market, state, noDrugData)
+      .expected;
+  });
+  return (before, after) => {
+    const counties = listCounties(after.rates);
+    return models.flatMap((model) => {
+      const [from, to] = [before, after].map((plan) => model?.estimate(plan)?.average);
+      return from !== undefined && to !== undefined && from !== to ? { from, to, counties } : [];
+    });
+  };
+}

@@ -1,0 +1,90 @@
+/**
+ * The one rule for whether a market gets worse: something that it had collapses, or amounts move far and no landscape
+ * file confirms them. A correction of a few plans does neither.
+ */
+import { count } from '../../lib/count.ts';
+import { groupBy } from '../../lib/group-by.ts';
+import { counties as allCounties } from '../../places/counties.ts';
+import { nameCounties } from '../../plan/quote/source.ts';
+import { type Move, toShare } from './amounts.ts';
+import { describeMove, nameFields } from './describe.ts';
+import { sumTallies, type Tallies } from './fields.ts';
+import { essentials, type Measures, type PlanMove } from './market-change.ts';
+
+/** So many plans, with all their variants, are a correction, unless they are most of the market. */
+const fewPlans = 5;
+const farShare = 0.2;
+/** In cents a year. A fifth of the cost of care in a Silver 94 plan is one copay. */
+const farCareCost = 100_00;
+
+/** These list the rates that are missing, so their loss is a gain. */
+const gaps = /^premiums\.unknown/;
+
+/** Returns how a market gets worse, each as a clause. */
+export function listLosses(measures: Measures): string[] {
+  const { planCount, benchmarks, lists } = measures;
+  if (planCount === 0) return [];
+  const isMany = (plans: number) => plans > Math.min(fewPlans, planCount / 2);
+  return [
+    ...listCollapses(measures, isMany),
+    ...lists.flatMap(({ name, before, after }) =>
+      after < before / 2 ? `${name} would shrink from ${count(before, 'entry', 'entries')} to ${after}` : [],
+    ),
+    ...sayWhere(benchmarks.lost, 'the tax credit would be lost'),
+    ...sayWhere(measures.contradicted, "rates would no longer agree with CMS's landscape file"),
+    ...listFarMoves(measures, isMany),
+  ];
+}
+
+type IsMany = (plans: number) => boolean;
+
+function listCollapses({ insurers }: Measures, isMany: IsMany): string[] {
+  const listCollapsed = (tallies: Tallies) =>
+    [...tallies].filter(([field, { had, lost, losers }]) => {
+      // A plan without rates or benefits is no correction, however many others keep theirs.
+      const isMost = lost > had / 2 || field === 'premiums' || field === 'benefits';
+      return isMost && isMany(losers.size) && !gaps.test(field);
+    });
+  const describe = (collapsed: ReturnType<typeof listCollapsed>, whose: string) =>
+    [...groupBy(collapsed, ([field, { had, lost }]) => toLoss(field, had, lost))].map(([text, group]) => {
+      const fields = group.flatMap(([field]) => (field === 'plans' ? [] : field));
+      return `it would lose ${fields.length === 0 ? '' : `${nameFields(fields, 6)} `}${text}${whose}`;
+    });
+  const inMarket = listCollapsed(sumTallies(insurers.map(({ tallies }) => tallies)));
+  const ofInsurers = insurers.flatMap(({ name, tallies, has }) => {
+    const vanishing = Object.entries(essentials).filter(
+      ([field]) => tallies.get(field)?.had && !has.has(field),
+    );
+    const said = [...vanishing, ...inMarket].map(([field]) => field);
+    const own = listCollapsed(tallies).filter(([field]) => !said.includes(field));
+    return [
+      ...vanishing.map(([, words]) => `it would have no ${words} of ${name}`),
+      ...describe(own, ` of ${name}`),
+    ];
+  });
+  return [...ofInsurers, ...describe(inMarket, '')];
+}
+
+const toLoss = (field: string, had: number, lost: number) =>
+  `${field === 'plans' ? '' : 'in '}${lost.toLocaleString('en-US')} of ${count(had, 'plan variant')}`;
+
+function listFarMoves({ premiums, care, benchmarks, isConfirmed }: Measures, isMany: IsMany): string[] {
+  const isUnexplained = (move: Move & { readonly isListed?: boolean }) =>
+    toShare(move) > farShare && (move.isListed === false || !move.counties.every(isConfirmed));
+  const ifMany = (moves: readonly PlanMove[]) =>
+    isMany(new Set(moves.map(({ planId }) => planId)).size) ? moves : [];
+  const costly = care.filter(({ from, to }) => Math.abs(to - from) > farCareCost);
+  return [
+    describeMove('premiums', ifMany(premiums.filter(isUnexplained))),
+    // One plan can move everybody's tax credit.
+    describeMove('benchmarks', benchmarks.moves.filter(isUnexplained)),
+    describeMove('care', ifMany(costly.filter(isUnexplained))),
+  ].flatMap((text) =>
+    text === undefined ? [] : `it would move ${text}, and no landscape file confirms that`,
+  );
+}
+
+function sayWhere(counties: readonly string[], text: string): string[] {
+  const names = counties.toSorted().map((county) => allCounties.get(county)?.name ?? county);
+  return names.length === 0 ? [] : [`${text} in ${nameCounties(names)}`];
+}
